@@ -9,7 +9,7 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.internal.promql.ClusterLabels;
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.SampleSource;
@@ -132,7 +132,7 @@ public final class Fleet {
       outage.follow(List.of(), /* searchFailed= */ false);
       return List.of(file);
     }
-    String now = MatcherInserter.insert(fleet.where(), "up") + " by " + fleet.label();
+    String now = ParsedQuery.addMatchers(fleet.where(), "up") + " by " + fleet.label();
     byValue.keySet().removeIf(value -> !now.equals(selection) || !fleet.allows(value));
     selection = now;
     Duration ago = byValue.isEmpty() ? Duration.ZERO : FIRST_SCRAPES;

@@ -3,7 +3,7 @@ package dev.panopticon.packs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.cluster.Cluster;
-import dev.panopticon.core.internal.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.testing.GeneratedPods;
 import java.io.IOException;
@@ -35,10 +35,10 @@ class LongPodNamesTest {
           RuleFiles.load(Files.writeString(folder.resolve("c.yaml"), RULES.replace("NAME", name)));
       List<String> patterns =
           cluster.queries().stream()
-              .flatMap(query -> PromqlParser.parse(query.text()).selectors().stream())
+              .flatMap(query -> ParsedQuery.parse(query.text()).selectors().stream())
               .flatMap(selector -> selector.matchers().stream())
               .filter(matcher -> matcher.label().equals("pod"))
-              .map(matcher -> matcher.unquotedValue())
+              .map(matcher -> matcher.value())
               .distinct()
               .toList();
 

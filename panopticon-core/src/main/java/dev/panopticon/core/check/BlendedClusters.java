@@ -1,7 +1,7 @@
 package dev.panopticon.core.check;
 
 import dev.panopticon.core.internal.promql.ClusterLabels;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Votes;
@@ -40,7 +40,8 @@ final class BlendedClusters {
       }
       if (isUp.size() > 1
           && !check.voters().by().contains(label)
-          && ReadMetrics.matchers(query.text()).stream().noneMatch(one -> one.selectsBy(label))) {
+          && QueryFacts.of(query.text()).matchers().stream()
+              .noneMatch(one -> one.selectsBy(label))) {
         return revise(status, label, isUp);
       }
     }

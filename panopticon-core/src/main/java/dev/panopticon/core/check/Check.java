@@ -5,7 +5,7 @@ import dev.panopticon.core.internal.machine.HostNames;
 import dev.panopticon.core.internal.machine.NodeSamples;
 import dev.panopticon.core.internal.machine.UnreadyPods;
 import dev.panopticon.core.internal.promql.Exclusion;
-import dev.panopticon.core.internal.promql.UpQueries;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Labels;
@@ -267,7 +267,8 @@ public final class Check {
   }
 
   private boolean readsUp() {
-    return !voters.by().isEmpty() && queries().stream().allMatch(one -> UpQueries.isUp(one.text()));
+    return !voters.by().isEmpty()
+        && queries().stream().allMatch(one -> QueryFacts.of(one.text()).isUp());
   }
 
   /**

@@ -1,7 +1,7 @@
 package dev.panopticon.core.check;
 
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Conventions;
 import java.util.List;
 import java.util.Set;
@@ -38,13 +38,18 @@ final class InferredMeaning {
       return List.of();
     }
     return check.question().inputs().get(0).alternatives().stream()
-        .flatMap(query -> ReadMetrics.named(Conventions.STATE_METRICS, query.text()).stream())
+        .map(query -> QueryFacts.of(query.text()))
+        .filter(query -> query.readsNameWith(Conventions.STATE_METRICS))
+        .flatMap(query -> query.selectors().stream())
+        .filter(
+            selector ->
+                selector.names().stream()
+                    .anyMatch(name -> name.contains(Conventions.STATE_METRICS)))
         .toList();
   }
 
   private static boolean namesWorkload(Selector selector) {
     return selector.matchers().stream()
-        .anyMatch(
-            one -> WORKLOAD_LABELS.contains(one.unquotedLabel()) && one.operator().startsWith("="));
+        .anyMatch(one -> WORKLOAD_LABELS.contains(one.label()) && !one.isNegated());
   }
 }

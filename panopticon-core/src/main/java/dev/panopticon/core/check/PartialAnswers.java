@@ -1,7 +1,6 @@
 package dev.panopticon.core.check;
 
-import dev.panopticon.core.internal.promql.ExcusedTargets;
-import dev.panopticon.core.internal.promql.TotalQuery;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.internal.traffic.SteadyRule;
 import dev.panopticon.core.rating.Combination.Exactly;
@@ -174,7 +173,7 @@ final class PartialAnswers {
   /** Returns whether a missing series may lack a voter label, or may be part of a total. */
   private boolean isSharedSampleInDoubt(Query query) {
     return isPartial(query)
-        && (TotalQuery.isTotal(query.text())
+        && (QueryFacts.of(query.text()).isTotal()
             || missing(query).stream().anyMatch(target -> names(target).contains("")));
   }
 
@@ -216,7 +215,7 @@ final class PartialAnswers {
 
   /** Returns the labels in which series of a voter may differ. */
   private Stream<String> open(Query query, Set<String> known) {
-    Selector selector = Selector.parse(ExcusedTargets.withoutFilter(query.text()));
+    Selector selector = Selector.parse(QueryFacts.of(query.text()).withoutExcuseOfDown().text());
     return snapshot.answer(query) instanceof Answer.Samples answer
         ? answer.samples().stream()
             .flatMap(sample -> sample.labels().asMap().keySet().stream())
@@ -234,7 +233,7 @@ final class PartialAnswers {
 
   private static boolean isPlain(Query query) {
     try {
-      return Selector.parse(ExcusedTargets.withoutFilter(query.text())) != null;
+      return Selector.parse(QueryFacts.of(query.text()).withoutExcuseOfDown().text()) != null;
     } catch (IllegalArgumentException computes) {
       return false;
     }

@@ -1,6 +1,6 @@
 package dev.panopticon.core.check;
 
-import dev.panopticon.core.internal.promql.TotalQuery;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
@@ -153,7 +153,7 @@ final class VoterSamples {
         List<Sample> samples = answer.samples();
         return samples.size() == 1
             && samples.get(0).labels().without(List.of(Labels.NAME)).equals(Labels.none())
-            && TotalQuery.isTotal(query.text());
+            && QueryFacts.of(query.text()).isTotal();
       }
     }
     return false;

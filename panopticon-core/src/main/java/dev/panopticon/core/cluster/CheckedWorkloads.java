@@ -5,7 +5,7 @@ import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.evidence.Workload;
-import dev.panopticon.core.internal.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.node.Nodes;
 import dev.panopticon.core.sample.Answer;
@@ -27,8 +27,7 @@ record CheckedWorkloads(Snapshot snapshot) {
   Stream<Workload> vanished(CheckStatus check) {
     return queries(check)
         .filter(query -> check.check().isUp() && Nodes.unnamed(check) > 0)
-        .flatMap(query -> PromqlParser.tryParse(query.text()).stream())
-        .flatMap(query -> query.selectors().stream().limit(1))
+        .flatMap(query -> QueryFacts.of(query.text()).selectors().stream().limit(1))
         .flatMap(selector -> Workload.selectedBy(selector).stream());
   }
 

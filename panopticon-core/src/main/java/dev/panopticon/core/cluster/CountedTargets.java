@@ -2,8 +2,8 @@ package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Question;
-import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.ParsedQuery;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
@@ -55,24 +55,16 @@ record CountedTargets(Set<Query> queries, Map<Query, Query> ofAllRoles, String h
   }
 
   private static boolean describesTargets(Query query) {
-    return ReadMetrics.names(query.text())
+    QueryFacts facts = QueryFacts.of(query.text());
+    return facts.metrics().stream()
         .filter(OF_TARGET.asMatchPredicate())
-        .anyMatch(name -> ReadMetrics.only(name, query.text()).isPresent());
+        .anyMatch(facts::isSelectorOf);
   }
 
   /** Returns a selector without its matcher for one role, or nothing if it has none. */
   private static Optional<String> withoutRole(Query query) {
-    String text = query.text();
-    List<Matcher> matchers = ReadMetrics.matchers(text);
-    for (int i = 0; i < matchers.size(); i++) {
-      Matcher one = matchers.get(i);
-      if (one.selectsBy("role") && one.operator().equals("=")) {
-        int start = i > 0 ? matchers.get(i - 1).end() : one.start();
-        int end = i == 0 && matchers.size() > 1 ? matchers.get(1).start() : one.end();
-        return Optional.of(text.substring(0, start) + text.substring(end));
-      }
-    }
-    return Optional.empty();
+    return Optional.of(ParsedQuery.parse(query.text()).without(one -> one.fixes("role")))
+        .filter(wider -> !wider.equals(query.text()));
   }
 
   private static boolean isPlain(String query) {

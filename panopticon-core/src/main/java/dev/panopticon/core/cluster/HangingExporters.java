@@ -1,7 +1,7 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.evidence.Signs;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
@@ -43,14 +43,11 @@ final class HangingExporters {
                     && !component.position().stacks().isEmpty()
                     && !component.representsMachines())
         .flatMap(check -> check.queries().stream())
-        .filter(query -> ReadMetrics.only("up", query.text()).isPresent());
+        .filter(query -> QueryFacts.of(query.text()).isSelectorOf("up"));
   }
 
   private static Query duration(Query up) {
-    return Query.of(
-        ReadMetrics.only("up", up.text())
-            .orElseThrow()
-            .withName("scrape_duration_seconds", up.text()));
+    return Query.of(QueryFacts.of(up.text()).withMetric("scrape_duration_seconds"));
   }
 
   private static List<String> instances(Answer answer, DoublePredicate test) {

@@ -1,6 +1,6 @@
 package dev.panopticon.core.cluster;
 
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Query;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +23,13 @@ final class NeededReads {
           .filter(check -> !own.isEmpty() && check.question().absent().isPresent())
           .flatMap(check -> check.question().inputs().stream())
           .map(input -> input.alternatives().get(0))
-          .forEach(query -> reads.put(query, ReadMetrics.among(own, query.text())));
+          .forEach(
+              query ->
+                  reads.put(
+                      query,
+                      QueryFacts.of(query.text()).metrics().stream()
+                          .filter(own::contains)
+                          .toList()));
       reads.values().removeIf(List::isEmpty);
       byComponent.put(component.id(), Map.copyOf(reads));
     }

@@ -1,9 +1,10 @@
 package dev.panopticon.core.evidence;
 
 import dev.panopticon.core.check.Check;
-import dev.panopticon.core.internal.promql.PromqlException;
+import dev.panopticon.core.internal.promql.Matcher;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlExpression;
-import dev.panopticon.core.internal.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.core.sample.Answer;
@@ -95,28 +96,19 @@ public record Coverage(
         .toList();
   }
 
+  /** The jobs of a query in another dialect count as unrated, which is the safe mistake. */
   private static Stream<Selection> selections(String query) {
-    try {
-      return PromqlParser.parse(query).all().stream()
-          .filter(PromqlExpression.Selector.class::isInstance)
-          .flatMap(one -> selections((PromqlExpression.Selector) one, query));
-    } catch (PromqlException otherDialect) {
-      return Stream.of(); // its jobs count as unrated, which is the safe mistake
-    }
+    return QueryFacts.of(query).parsed().stream()
+        .flatMap(parsed -> parsed.selectors().stream().flatMap(one -> selections(one, parsed)));
   }
 
-  private static Stream<Selection> selections(PromqlExpression.Selector selector, String query) {
-    String text = query.substring(selector.start(), selector.end());
-    List<Selector> up =
-        selector.name().filter("up"::equals).isPresent() ? plain(text).toList() : List.of();
-    List<String> jobs =
-        selector.matchers().stream()
-            .filter(one -> one.label().equals(JOB) && one.operator().startsWith("="))
-            .map(PromqlExpression.Matcher::text)
-            .toList();
-    return jobs.isEmpty() && (up.isEmpty() || !text.equals(query))
+  private static Stream<Selection> selections(
+      PromqlExpression.Selector selector, ParsedQuery query) {
+    List<Selector> up = selector.isOf("up") ? plain(query.text(selector)).toList() : List.of();
+    List<Matcher> jobs = selector.jobs();
+    return jobs.isEmpty() && (up.isEmpty() || !selector.equals(query.root().bare()))
         ? Stream.of()
-        : plain("up{" + String.join(",", jobs) + "}").map(job -> new Selection(job, up));
+        : plain("up{" + Matcher.join(jobs) + "}").map(job -> new Selection(job, up));
   }
 
   static Stream<Selector> plain(String selector) {

@@ -2,12 +2,12 @@ package dev.panopticon.core.evidence;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Meaning;
+import dev.panopticon.core.internal.promql.Matcher;
 import dev.panopticon.core.internal.promql.PromqlExpression;
-import dev.panopticon.core.internal.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.sample.Answer;
-import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
@@ -17,7 +17,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads from the client metrics of a service for which hosts its calls fail. */
@@ -78,19 +77,11 @@ public final class OutgoingCalls {
     return Stream.concat(
             checks.stream().filter(Check::isUp),
             checks.stream().filter(one -> one.meaning() == Meaning.REQUESTS))
-        .flatMap(check -> PromqlParser.tryParse(check.queries().get(0).text()).stream())
-        .flatMap(query -> query.selectors().stream().limit(1))
-        .map(
-            selector ->
-                selector.matchers().stream()
-                    .filter(one -> !one.isMetricName() && !one.unquotedLabel().equals(Labels.NAME))
-                    .toList())
-        .filter(matchers -> matchers.stream().anyMatch(one -> one.operator().startsWith("=")))
-        .map(
-            matchers ->
-                matchers.stream()
-                    .map(PromqlExpression.Matcher::text)
-                    .collect(Collectors.joining(",")))
+        .flatMap(
+            check -> QueryFacts.of(check.queries().get(0).text()).selectors().stream().limit(1))
+        .map(PromqlExpression.Selector::labelMatchers)
+        .filter(matchers -> !matchers.stream().allMatch(Matcher::isNegated))
+        .map(Matcher::join)
         .findFirst();
   }
 }

@@ -3,7 +3,7 @@ package dev.panopticon.core.evidence;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Answer;
@@ -28,15 +28,13 @@ public final class ProbeSteps {
     if (!Signs.isProbe(check) || check.queries().size() != 1) {
       return List.of();
     }
-    String text = check.queries().get(0).text();
-    return ReadMetrics.only(Conventions.PROBE_SUCCESS, text)
-        .filter(any -> check.voters().by().contains("instance"))
-        .map(
-            success ->
-                List.of(
-                    Query.of(success.withName(Conventions.PROBE_PROTOCOL, text)),
-                    Query.of(success.withName(Conventions.PROBE_STATUS, text))))
-        .orElse(List.of());
+    QueryFacts success = QueryFacts.of(check.queries().get(0).text());
+    return success.isSelectorOf(Conventions.PROBE_SUCCESS)
+            && check.voters().by().contains("instance")
+        ? List.of(
+            Query.of(success.withMetric(Conventions.PROBE_PROTOCOL)),
+            Query.of(success.withMetric(Conventions.PROBE_STATUS)))
+        : List.of();
   }
 
   /** Says which addresses fail at which step; empty unless the check is that of a failing probe. */

@@ -2,8 +2,7 @@ package dev.panopticon.core.evidence;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.internal.lazy.Memoized;
-import dev.panopticon.core.internal.promql.ExcusedTargets;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Selector;
@@ -30,10 +29,10 @@ public final class ReadJobs {
   }
 
   private void index(Query query) {
-    String targets = ExcusedTargets.withoutAnyExcuse(query.text());
-    if (ReadMetrics.only("up", targets).isPresent()) {
-      for (String job : ReadMetrics.jobs(targets)) {
-        Coverage.plain(targets)
+    QueryFacts targets = QueryFacts.of(query.text()).withoutExcuse();
+    if (targets.isSelectorOf("up")) {
+      for (String job : targets.jobs()) {
+        Coverage.plain(targets.text())
             .forEach(upByJob.computeIfAbsent(job, first -> new ArrayList<>())::add);
       }
     }

@@ -5,9 +5,7 @@ import dev.panopticon.core.check.Check.ExporterSignal;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.VoterStatus;
-import dev.panopticon.core.internal.lazy.WeakCache;
-import dev.panopticon.core.internal.promql.RangeDurations;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
@@ -22,12 +20,6 @@ import java.util.List;
 public final class Signs {
   /** A dead instance or a release hurts within this time or not at all, unlike a full disk. */
   public static final Duration HARMLESS_AFTER = Duration.ofMinutes(1);
-
-  private static final WeakCache<String, List<Duration>> RANGES = new WeakCache<>();
-
-  private static final WeakCache<Check, Boolean> OF_USERS = new WeakCache<>();
-
-  private static final WeakCache<Check, Boolean> READS_STATE_METRICS = new WeakCache<>();
 
   private Signs() {}
 
@@ -61,7 +53,7 @@ public final class Signs {
   }
 
   private static boolean startsWithUp(Query query) {
-    return ReadMetrics.leading("up", query.text()).isPresent();
+    return QueryFacts.of(query.text()).startsWith("up");
   }
 
   /** Returns whether a check rates the pods of Kubernetes workloads. */
@@ -71,8 +63,7 @@ public final class Signs {
 
   /** Returns whether a check needs the list of workloads from kube-state-metrics or cAdvisor. */
   public static boolean readsStateMetrics(Check check) {
-    return READS_STATE_METRICS.get(
-        check, one -> reads(one, Conventions.STATE_METRICS) || isOfContainers(one));
+    return reads(check, Conventions.STATE_METRICS) || isOfContainers(check);
   }
 
   /** Returns whether a check counts the containers of a Docker service. */
@@ -82,7 +73,7 @@ public final class Signs {
 
   private static boolean reads(Check check, String partOfName) {
     return check.queries().stream()
-        .anyMatch(query -> !ReadMetrics.named(partOfName, query.text()).isEmpty());
+        .anyMatch(query -> QueryFacts.of(query.text()).readsNameWith(partOfName));
   }
 
   /**
@@ -90,9 +81,7 @@ public final class Signs {
    */
   public static boolean isOfUsers(Check check) {
     return check.isSymptom()
-        && OF_USERS.get(
-            check,
-            one -> Conventions.OPERATOR_METRICS.stream().noneMatch(name -> reads(one, name)));
+        && Conventions.OPERATOR_METRICS.stream().noneMatch(name -> reads(check, name));
   }
 
   /** Returns whether a check lets Kubernetes vouch for the pods of its component. */
@@ -147,14 +136,13 @@ public final class Signs {
   }
 
   private static boolean readsProbes(Query query) {
-    return ReadMetrics.named(Conventions.PROBE_SUCCESS, query.text()).stream()
-        .anyMatch(selector -> selector.name().orElse("").equals(Conventions.PROBE_SUCCESS));
+    return QueryFacts.of(query.text()).reads(Conventions.PROBE_SUCCESS);
   }
 
   /** Returns the shortest range in a check's queries, for which it sees a fault that has ended. */
   public static Duration shortestRange(Check check) {
     return check.queries().stream()
-        .flatMap(query -> RANGES.get(query.text(), RangeDurations::of).stream())
+        .flatMap(query -> QueryFacts.of(query.text()).ranges().stream())
         .min(Comparator.naturalOrder())
         .orElse(Duration.ZERO);
   }

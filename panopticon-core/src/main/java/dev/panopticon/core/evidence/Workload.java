@@ -65,7 +65,7 @@ public record Workload(String namespace, String kind, String name) {
   /** Returns the deployment that a selector with a namespace and a pattern for pods stands for. */
   public static Optional<Workload> selectedBy(PromqlExpression.Selector selector) {
     Map<String, String> values = new HashMap<>();
-    selector.matchers().forEach(one -> values.put(one.unquotedLabel(), one.unquotedValue()));
+    selector.matchers().forEach(one -> values.put(one.label(), one.value()));
     Labels labels = Labels.of(values);
     return first(labels, kind -> PodNames.ofPattern(Coverage.first(PodNames.LABELS, labels)))
         .map(Workload::asNamedByPods);

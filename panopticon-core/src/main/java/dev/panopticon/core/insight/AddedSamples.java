@@ -1,8 +1,7 @@
 package dev.panopticon.core.insight;
 
 import dev.panopticon.core.cluster.Change.Scenario;
-import dev.panopticon.core.internal.promql.ExcusedTargets;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
@@ -43,7 +42,7 @@ final class AddedSamples {
     Optional<Selector> selector = plain(query);
     if (selector.isEmpty()) {
       samples.stream()
-          .filter(sample -> ReadMetrics.reads(sample.labels().metric(), query.text()))
+          .filter(sample -> QueryFacts.of(query.text()).reads(sample.labels().metric()))
           .forEach(sample -> leave(sample, "computes from", query));
       return answer;
     }
@@ -80,7 +79,7 @@ final class AddedSamples {
 
   private static Optional<Selector> plain(Query query) {
     try {
-      return Optional.of(Selector.parse(ExcusedTargets.withoutFilter(query.text())));
+      return Optional.of(Selector.parse(QueryFacts.of(query.text()).withoutExcuseOfDown().text()));
     } catch (IllegalArgumentException isPromQl) {
       return Optional.empty();
     }

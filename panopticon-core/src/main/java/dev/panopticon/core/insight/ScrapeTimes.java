@@ -1,9 +1,7 @@
 package dev.panopticon.core.insight;
 
 import dev.panopticon.core.cluster.Cluster;
-import dev.panopticon.core.internal.promql.PromqlException;
-import dev.panopticon.core.internal.promql.PromqlExpression;
-import dev.panopticon.core.internal.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
@@ -77,20 +75,17 @@ record ScrapeTimes(Instant at, Map<String, Instant> targets, Optional<String> fa
    * out, because {@code timestamp} fails on series that differ only in their name.
    */
   private static List<Query> queries(String text, List<String> identity) {
-    try {
-      PromqlExpression whole = PromqlParser.parse(text);
-      return whole.all().stream()
-          .filter(part -> part instanceof PromqlExpression.Selector s && s.name().isPresent())
-          .map(part -> text.substring(part.start(), part.end()))
-          .map(
-              selector ->
-                  whole instanceof PromqlExpression.Selector
-                      ? timed(selector, identity)
-                      : newest(selector, identity))
-          .toList();
-    } catch (PromqlException otherDialect) {
-      return List.of();
-    }
+    QueryFacts facts = QueryFacts.of(text);
+    return facts.parsed().stream()
+        .flatMap(
+            query ->
+                query.selectors().stream().filter(one -> one.name().isPresent()).map(query::text))
+        .map(
+            selector ->
+                facts.form() == QueryFacts.Form.SELECTOR
+                    ? timed(selector, identity)
+                    : newest(selector, identity))
+        .toList();
   }
 
   private static Query timed(String selector, List<String> identity) {

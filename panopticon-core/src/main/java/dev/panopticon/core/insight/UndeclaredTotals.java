@@ -2,7 +2,7 @@ package dev.panopticon.core.insight;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
-import dev.panopticon.core.internal.promql.PromqlLexer;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
@@ -65,7 +65,6 @@ final class UndeclaredTotals {
     return loss.counts(query).isEmpty()
         && after.samples().size() == loss.samples(query).size()
         && loss.hosts(List.of(query)).isEmpty()
-        && PromqlLexer.lenientTokens(query.text()).stream()
-            .anyMatch(token -> token.isWord("sum") || token.isWord("count"));
+        && QueryFacts.of(query.text()).uses("sum", "count");
   }
 }

@@ -1,7 +1,7 @@
 package dev.panopticon.core.sample;
 
 import dev.panopticon.core.internal.promql.ComputedQueries;
-import dev.panopticon.core.internal.promql.ExcusedTargets;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Text;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -235,7 +235,7 @@ public final class RecordedSamples implements SampleSource {
 
   private Answer answer(Query query) {
     try {
-      Selector selector = Selector.parse(ExcusedTargets.withoutFilter(query.text()));
+      Selector selector = Selector.parse(QueryFacts.of(query.text()).withoutExcuseOfDown().text());
       List<Sample> selected = select(selector);
       List<String> warnings = new ArrayList<>();
       selected.forEach(

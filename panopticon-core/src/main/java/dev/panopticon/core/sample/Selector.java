@@ -1,5 +1,6 @@
 package dev.panopticon.core.sample;
 
+import dev.panopticon.core.internal.promql.Matcher;
 import dev.panopticon.core.internal.promql.PromqlException;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlParser;
@@ -28,7 +29,7 @@ public final class Selector {
    *
    * @param pattern the regular expression; null if the value has to equal the operand
    */
-  record Matcher(String label, boolean negated, String operand, @Nullable LabelPattern pattern) {
+  record Condition(String label, boolean negated, String operand, @Nullable LabelPattern pattern) {
     boolean matches(String value) {
       return (pattern == null ? operand.equals(value) : pattern.matches(value)) != negated;
     }
@@ -38,10 +39,10 @@ public final class Selector {
     }
   }
 
-  private final List<Matcher> matchers;
+  private final List<Condition> matchers;
   private final Optional<String> metric;
 
-  private Selector(Optional<String> metric, List<Matcher> matchers) {
+  private Selector(Optional<String> metric, List<Condition> matchers) {
     this.metric = metric;
     this.matchers = List.copyOf(matchers);
   }
@@ -64,14 +65,14 @@ public final class Selector {
 
   private static Selector of(PromqlExpression.Selector parsed) {
     Optional<String> metric = parsed.metric();
-    List<Matcher> matchers = new ArrayList<>();
-    for (PromqlExpression.Matcher matcher : parsed.matchers()) {
-      String name = name(matcher);
-      if (!matcher.isMetricName()) {
-        boolean negated = matcher.operator().startsWith("!");
-        matchers.add(new Matcher(name, negated, matcher.unquotedValue(), pattern(matcher)));
+    List<Condition> matchers = new ArrayList<>();
+    for (Matcher matcher : parsed.matchers()) {
+      requireValid(matcher);
+      if (!matcher.isQuotedName()) {
+        matchers.add(
+            new Condition(matcher.label(), matcher.isNegated(), matcher.value(), pattern(matcher)));
       } else if (metric.isEmpty()) {
-        metric = Optional.of(name);
+        metric = Optional.of(matcher.value());
       } else {
         throw new PromqlException(
             "a selector can have only one metric name; a label needs one of = != =~ !~",
@@ -86,20 +87,19 @@ public final class Selector {
     return new Selector(metric, matchers);
   }
 
-  private static String name(PromqlExpression.Matcher matcher) {
-    String name = matcher.unquotedLabel();
-    if (name.isEmpty()) {
+  private static void requireValid(Matcher matcher) {
+    matcher.requireValidEscapes();
+    if ((matcher.isQuotedName() ? matcher.value() : matcher.label()).isEmpty()) {
       throw new PromqlException("a name must not be empty", matcher.start());
     }
-    if (name.equals(matcher.label()) && name.contains(":")) {
+    if (matcher.label().equals(matcher.writtenLabel()) && matcher.label().contains(":")) {
       throw new PromqlException("a label name with ':' must be in quotes", matcher.start());
     }
-    return name;
   }
 
-  private static @Nullable LabelPattern pattern(PromqlExpression.Matcher matcher) {
+  private static @Nullable LabelPattern pattern(Matcher matcher) {
     try {
-      return matcher.operator().endsWith("~") ? LabelPattern.parse(matcher.unquotedValue()) : null;
+      return matcher.isPattern() ? LabelPattern.parse(matcher.value()) : null;
     } catch (IllegalArgumentException unsupported) {
       throw new PromqlException(
           "the regular expression " + unsupported.getMessage(), matcher.valueStart());
@@ -114,7 +114,7 @@ public final class Selector {
   /** Returns the label values that every selected series has. */
   Map<String, String> fixedValues() {
     Map<String, String> values = new HashMap<>();
-    for (Matcher one : matchers) {
+    for (Condition one : matchers) {
       if (!one.negated() && (one.pattern() == null || isLiteral(one.operand()))) {
         values.put(one.label(), one.operand());
       }
@@ -162,7 +162,7 @@ public final class Selector {
     if (metric.isPresent() && !metric.get().equals(labels.metric())) {
       return false;
     }
-    for (Matcher matcher : matchers) {
+    for (Condition matcher : matchers) {
       if (!matcher.matches(labels.value(matcher.label()))) {
         return false;
       }
@@ -172,7 +172,7 @@ public final class Selector {
 
   /** Returns whether a series that has these labels, and others that are not known, may match. */
   boolean mayMatch(Labels known) {
-    for (Matcher matcher : matchers) {
+    for (Condition matcher : matchers) {
       String value = known.value(matcher.label());
       if (!value.isEmpty() && !matcher.matches(value)) {
         return false;

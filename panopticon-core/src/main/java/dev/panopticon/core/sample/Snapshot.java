@@ -1,7 +1,6 @@
 package dev.panopticon.core.sample;
 
-import dev.panopticon.core.internal.promql.EmptyStore;
-import dev.panopticon.core.internal.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -92,17 +91,14 @@ public record Snapshot(
   }
 
   private static boolean mayHaveData(Query query, Answer.Samples found) {
-    if (!mayReadSeries(query)) {
+    QueryFacts facts = QueryFacts.of(query.text());
+    if (facts.form() == QueryFacts.Form.WITHOUT_SERIES) {
       return false;
     }
-    DoublePredicate needsNoSeries = EmptyStore.mayReturn(query.text());
+    DoublePredicate needsNoSeries = facts.valuesWithoutSeries();
     return found.isPartial()
         || found.samples().stream()
             .anyMatch(one -> !one.labels().metric().isEmpty() || !needsNoSeries.test(one.value()));
-  }
-
-  private static boolean mayReadSeries(Query query) {
-    return PromqlParser.tryParse(query.text()).map(all -> !all.selectors().isEmpty()).orElse(true);
   }
 
   /**

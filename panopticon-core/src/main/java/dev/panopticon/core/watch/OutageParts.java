@@ -5,8 +5,7 @@ import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.evidence.Signs;
-import dev.panopticon.core.internal.promql.PromqlExpression;
-import dev.panopticon.core.internal.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.rating.Votes;
@@ -80,11 +79,7 @@ record OutageParts(TrackerState before, ClusterStatus status) {
 
   private static Set<String> jobs(CheckStatus check) {
     return check.check().queries().stream()
-        .flatMap(query -> PromqlParser.tryParse(query.text()).stream())
-        .flatMap(query -> query.selectors().stream())
-        .flatMap(selector -> selector.matchers().stream())
-        .filter(matcher -> matcher.label().equals("job"))
-        .map(PromqlExpression.Matcher::text)
+        .flatMap(query -> QueryFacts.of(query.text()).jobMatchers().stream())
         .collect(Collectors.toSet());
   }
 

@@ -2,7 +2,7 @@ package dev.panopticon.core.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.panopticon.core.internal.promql.TotalQuery;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
@@ -35,7 +35,7 @@ class TotalQueryTest {
           sum(                                | false
           """)
   void isTotal_query_isWhetherItsSampleHasNoLabels(String query, boolean isTotal) {
-    assertThat(TotalQuery.isTotal(query)).isEqualTo(isTotal);
+    assertThat(QueryFacts.of(query).isTotal()).isEqualTo(isTotal);
   }
 
   @ParameterizedTest(name = "{0}: {1}")

@@ -1,7 +1,7 @@
 package dev.panopticon.prometheus.scrape;
 
 import dev.panopticon.core.internal.promql.ComputedQueries;
-import dev.panopticon.core.internal.promql.ExcusedTargets;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
@@ -178,7 +178,8 @@ public final class ScrapeSource implements SampleSource, AutoCloseable {
     Map<Query, Selector> selectors = new LinkedHashMap<>();
     for (Query query : new LinkedHashSet<>(List.copyOf(queries))) {
       try {
-        selectors.put(query, Selector.parse(ExcusedTargets.withoutFilter(query.text())));
+        selectors.put(
+            query, Selector.parse(QueryFacts.of(query.text()).withoutExcuseOfDown().text()));
       } catch (IllegalArgumentException notPlain) {
         rejected.put(query, rejected(query, notPlain));
       }

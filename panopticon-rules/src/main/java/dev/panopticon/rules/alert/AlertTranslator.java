@@ -1,8 +1,8 @@
 package dev.panopticon.rules.alert;
 
 import static dev.panopticon.rules.alert.QueryText.isFilter;
-import static dev.panopticon.rules.internal.promql.Queries.bare;
 
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlException;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlExpression.Binary;
@@ -154,8 +154,8 @@ record AlertTranslator(AlertVoters voters) {
 
   /** Returns the sides of {@code or}; the alert fires if one of them has samples. */
   private static List<String> alternatives(PromqlExpression part, QueryText alert) {
-    if (!(bare(part) instanceof Binary binary) || !QueryText.isOfSets(binary)) {
-      return List.of(alert.of(bare(part)));
+    if (!(part.bare() instanceof Binary binary) || !QueryText.isOfSets(binary)) {
+      return List.of(alert.of(part.bare()));
     }
     List<String> sides = new ArrayList<>(alternatives(binary.left(), alert));
     if (binary.operator().equals("or")) {
@@ -190,7 +190,7 @@ record AlertTranslator(AlertVoters voters) {
    * cannot read native histograms, so the server counts whatever may be one.
    */
   private static Measure absence(Call absent, QueryText alert) {
-    PromqlExpression series = bare(absent.operands().get(0));
+    PromqlExpression series = absent.operands().get(0).bare();
     boolean isSelector = series instanceof Selector selector && !mayBeHistogram(selector);
     String samples = absent.name().equals(ABSENT) ? "%s" : "last_over_time(%s)";
     String query = samples.formatted(alert.of(series));
@@ -221,13 +221,13 @@ record AlertTranslator(AlertVoters voters) {
     if (Double.isNaN(bound.bound()) || Double.isInfinite(bound.bound())) {
       return counted(alert);
     }
-    if (bare(value) instanceof Call call && call.name().startsWith(ABSENT)) {
+    if (value.bare() instanceof Call call && call.name().startsWith(ABSENT)) {
       return bound.isPassedBy(1) ? absence(call, alert) : counted(alert);
     }
     Optional<String> count = bound.isPassedBy(0) ? Optional.empty() : countOfAll(value, alert);
     return count.isPresent()
         ? new Measure(count.get(), Optional.empty(), bound, by(alert), false)
-        : measured(alert.of(bare(value)), value, bound, alert);
+        : measured(alert.of(value.bare()), value, bound, alert);
   }
 
   /** Returns a measure with a stand-in, where the value may be missing or no number. */
@@ -262,24 +262,24 @@ record AlertTranslator(AlertVoters voters) {
 
   /** Returns the comparison with a constant, if there is one. */
   private static Optional<Threshold> threshold(Binary comparison, QueryText alert) {
-    OptionalDouble right = alert.constant(comparison.right());
+    OptionalDouble right = comparison.right().constant();
     if (right.isPresent()) {
       return Optional.of(
           Threshold.of(
-              comparison.operator(), right.getAsDouble(), alert.of(bare(comparison.right()))));
+              comparison.operator(), right.getAsDouble(), alert.of(comparison.right().bare())));
     }
-    OptionalDouble left = alert.constant(comparison.left());
+    OptionalDouble left = comparison.left().constant();
     return left.isPresent()
         ? Optional.of(
             Threshold.of(
                 Threshold.mirrored(comparison.operator()),
                 left.getAsDouble(),
-                alert.of(bare(comparison.left()))))
+                alert.of(comparison.left().bare())))
         : Optional.empty();
   }
 
   private static PromqlExpression value(Binary comparison, QueryText alert) {
-    return alert.constant(comparison.right()).isPresent() ? comparison.left() : comparison.right();
+    return comparison.right().constant().isPresent() ? comparison.left() : comparison.right();
   }
 
   /** Returns whether two equal values always differ by 0: infinite ones do not. */
@@ -310,9 +310,9 @@ record AlertTranslator(AlertVoters voters) {
    * counted.
    */
   private static Optional<String> countOfAll(PromqlExpression value, QueryText alert) {
-    return bare(value) instanceof Call call
+    return value.bare() instanceof Call call
             && call.name().equals("count")
-            && bare(call.operands().get(0)) instanceof Binary counted
+            && call.operands().get(0).bare() instanceof Binary counted
             && isFilter(counted)
         ? withBool(counted, alert)
             .map(flag -> "sum" + alert.with(call, List.of(flag)).substring("count".length()))
@@ -321,8 +321,7 @@ record AlertTranslator(AlertVoters voters) {
 
   /** Returns a comparison that is 0 or 1, where its samples cannot be missing otherwise. */
   private static Optional<String> withBool(Binary comparison, QueryText alert) {
-    int end = comparison.left().end();
-    String rest = alert.text().substring(end, comparison.end()).strip();
+    String rest = (alert.between(comparison) + alert.of(comparison.right())).strip();
     String operator = comparison.operator();
     return comparison.operands().stream().noneMatch(PresenceQuery::isFiltered)
         ? Optional.of(
@@ -336,7 +335,7 @@ record AlertTranslator(AlertVoters voters) {
   private Measure filtered(QueryText alert) {
     PromqlExpression first = alert.root();
     while (first instanceof Binary binary && QueryText.isOfSets(binary)) {
-      first = bare(binary.left());
+      first = binary.left().bare();
     }
     if (first == alert.root() || !(first instanceof Binary comparison) || !isFilter(comparison)) {
       return counted(alert);
@@ -347,9 +346,11 @@ record AlertTranslator(AlertVoters voters) {
     }
     if (threshold.isEmpty()) {
       String changed =
-          alert.text().substring(0, comparison.start())
-              + difference(comparison, alert).whole()
-              + alert.text().substring(comparison.end());
+          alert
+              .query()
+              .with(
+                  List.of(
+                      ParsedQuery.Edit.replace(comparison, difference(comparison, alert).whole())));
       return filtered(QueryText.of(changed));
     }
     PromqlExpression value = value(comparison, alert);
@@ -373,7 +374,7 @@ record AlertTranslator(AlertVoters voters) {
         && call.isAggregation()
         && call.operands().size() == 1
         && call.grouping().filter(labels -> !labels.keyword().equals("by")).isEmpty()) {
-      fires = bare(call.operands().get(0));
+      fires = call.operands().get(0).bare();
     }
     Threshold none = Threshold.of("!=", 0);
     if (hasAbsence(fires) || !PresenceQuery.isFiltered(fires)) {

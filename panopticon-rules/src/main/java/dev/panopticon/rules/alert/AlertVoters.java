@@ -75,10 +75,6 @@ record AlertVoters(List<String> named) {
             .filter(name -> !name.contains(":") && SCRAPED.matcher(name).matches())
             .isPresent()
         || selector.matchers().stream()
-            .anyMatch(
-                matcher ->
-                    matcher.label().equals(INSTANCE)
-                        && matcher.operator().equals("=")
-                        && !matcher.unquotedValue().isEmpty());
+            .anyMatch(matcher -> matcher.fixes(INSTANCE) && !matcher.value().isEmpty());
   }
 }

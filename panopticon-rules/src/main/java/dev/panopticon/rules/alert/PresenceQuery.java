@@ -95,7 +95,7 @@ record PresenceQuery(QueryText query) {
   private static boolean isNan(PromqlExpression part, QueryText query) {
     if (part instanceof Binary binary) {
       boolean divides = binary.operator().equals("/") || binary.operator().equals("%");
-      return divides && query.constant(binary.right()).orElse(0) == 0;
+      return divides && binary.right().constant().orElse(0) == 0;
     }
     if (part instanceof Call call) {
       return MAY_BE_NAN.contains(call.name());

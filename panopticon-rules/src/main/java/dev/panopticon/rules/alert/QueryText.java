@@ -1,24 +1,21 @@
 package dev.panopticon.rules.alert;
 
-import static dev.panopticon.rules.internal.promql.Queries.bare;
-
-import dev.panopticon.core.internal.promql.Constants;
+import dev.panopticon.core.internal.promql.ParsedQuery;
+import dev.panopticon.core.internal.promql.ParsedQuery.Edit;
 import dev.panopticon.core.internal.promql.Precedence;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlExpression.Binary;
 import dev.panopticon.core.internal.promql.PromqlLexer;
 import dev.panopticon.core.internal.promql.PromqlLexer.Token;
-import dev.panopticon.core.internal.promql.PromqlParser;
 import java.util.List;
-import java.util.OptionalDouble;
+import java.util.stream.IntStream;
 
 /**
- * A PromQL query with the text of its parts.
+ * The query of an alert, with the operations that its translation needs.
  *
- * @param text the query
  * @param root the whole query, without parentheses around it
  */
-record QueryText(String text, PromqlExpression root) {
+record QueryText(ParsedQuery query, PromqlExpression root) {
 
   /**
    * Parses a query.
@@ -26,7 +23,8 @@ record QueryText(String text, PromqlExpression root) {
    * @throws dev.panopticon.core.internal.promql.PromqlException if it is not PromQL
    */
   static QueryText of(String query) {
-    return new QueryText(query, bare(PromqlParser.parse(query)));
+    ParsedQuery parsed = ParsedQuery.parse(query);
+    return new QueryText(parsed, parsed.root().bare());
   }
 
   /** Returns a query on one line, without comments and without spaces just inside brackets. */
@@ -49,7 +47,7 @@ record QueryText(String text, PromqlExpression root) {
 
   /** Returns a query as an operand: in parentheses, if it binds less tightly than the operator. */
   static String asOperandOf(String operator, String query) {
-    return PromqlParser.parse(query) instanceof Binary binary
+    return ParsedQuery.parse(query).root() instanceof Binary binary
             && Precedence.of(operator).isTighterThan(Precedence.of(binary.operator()))
         ? "(" + query + ")"
         : query;
@@ -72,6 +70,10 @@ record QueryText(String text, PromqlExpression root) {
     return Precedence.of(binary.operator()).isSetOperator();
   }
 
+  String text() {
+    return query.text();
+  }
+
   /** Returns the text of the whole query, without parentheses around it. */
   String whole() {
     return of(root);
@@ -79,28 +81,20 @@ record QueryText(String text, PromqlExpression root) {
 
   /** Returns the text of a part. */
   String of(PromqlExpression part) {
-    return text.substring(part.start(), part.end());
+    return query.text(part);
   }
 
   /** Returns the text between the operands: the operator, {@code bool} and the matching. */
   String between(Binary binary) {
-    return text.substring(binary.left().end(), binary.right().start());
+    return query.between(binary.left(), binary.right());
   }
 
   /** Returns the text of a part with other operands. */
   String with(PromqlExpression part, List<String> operands) {
-    StringBuilder changed = new StringBuilder();
-    int at = part.start();
-    for (int i = 0; i < operands.size(); i++) {
-      PromqlExpression operand = part.operands().get(i);
-      changed.append(text, at, operand.start()).append(operands.get(i));
-      at = operand.end();
-    }
-    return changed.append(text, at, part.end()).toString();
-  }
-
-  /** Returns the value of a part, or empty if it is not arithmetic on literal numbers. */
-  OptionalDouble constant(PromqlExpression part) {
-    return Constants.value(part, text);
+    return query.with(
+        part,
+        IntStream.range(0, operands.size())
+            .mapToObj(i -> Edit.replace(part.operands().get(i), operands.get(i)))
+            .toList());
   }
 }

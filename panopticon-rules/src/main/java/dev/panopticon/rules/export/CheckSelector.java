@@ -1,7 +1,7 @@
 package dev.panopticon.rules.export;
 
 import dev.panopticon.core.check.Check;
-import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.internal.promql.Matcher;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
 import java.util.HashSet;
 import java.util.List;
@@ -43,21 +43,16 @@ record CheckSelector(
   }
 
   private static CheckSelector of(UserQuery query, Selector selector) {
-    Optional<Matcher> job =
-        selector.matchers().stream().filter(matcher -> matcher.label().equals(JOB)).findFirst();
+    Optional<Matcher> job = selector.matchers(JOB).stream().findFirst();
     return new CheckSelector(
-        query.text().substring(selector.start(), selector.end()),
-        selector.name().equals(Optional.of(UP)),
-        job.map(CheckSelector::text),
-        job.filter(matcher -> matcher.operator().equals("=")).map(Matcher::unquotedValue),
+        query.query().text(selector),
+        selector.isOf(UP),
+        job.map(Matcher::text),
+        job.filter(matcher -> matcher.isEquality()).map(Matcher::value),
         selector.matchers().stream()
             .filter(matcher -> !job.equals(Optional.of(matcher)))
-            .map(CheckSelector::text)
+            .map(Matcher::text)
             .toList());
-  }
-
-  static String text(Matcher matcher) {
-    return matcher.label() + matcher.operator() + matcher.value();
   }
 
   /** Returns whether all these selectors have a matcher in common, apart from the job. */

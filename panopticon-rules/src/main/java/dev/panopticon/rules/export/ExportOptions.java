@@ -1,8 +1,8 @@
 package dev.panopticon.rules.export;
 
+import dev.panopticon.core.internal.promql.Matcher;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlException;
-import dev.panopticon.core.internal.promql.PromqlExpression;
-import dev.panopticon.core.internal.promql.PromqlParser;
 import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.ReplicaLabels;
@@ -16,7 +16,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * The settings of a {@link RuleExport}. Instances are immutable: start with {@link #defaults()} and
@@ -159,23 +158,18 @@ public final class ExportOptions {
     String query = "up" + (matchers.strip().startsWith("{") ? matchers : "{" + matchers + "}");
     String wrong =
         "a matcher must be like cluster=\"eu-1\", with the quotes, was '%s'".formatted(matchers);
-    List<PromqlExpression.Matcher> parsed;
+    List<Matcher> parsed;
     try {
       Selector unused = Selector.parse(query); // checks the regular expressions, too
-      parsed =
-          ((PromqlExpression.Selector) PromqlParser.parse(query)).braces().orElseThrow().matchers();
+      parsed = ParsedQuery.parse(query).selectors().get(0).matchers();
     } catch (IllegalArgumentException | PromqlException unreadable) {
       throw new IllegalArgumentException(wrong, unreadable);
     }
     if (parsed.isEmpty()
-        || parsed.stream()
-            .anyMatch(
-                matcher -> matcher.isMetricName() || matcher.unquotedLabel().equals(Labels.NAME))) {
+        || parsed.stream().anyMatch(matcher -> matcher.label().equals(Labels.NAME))) {
       throw new IllegalArgumentException(wrong);
     }
-    return parsed.stream()
-        .map(matcher -> matcher.label() + matcher.operator() + matcher.value())
-        .collect(Collectors.joining(","));
+    return Matcher.join(parsed);
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.panopticon.rules.export;
 
 import dev.panopticon.core.internal.promql.LabelMatcher;
+import dev.panopticon.core.internal.promql.Matcher;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
 import dev.panopticon.core.sample.Labels;
 import java.util.ArrayList;
@@ -35,8 +36,7 @@ final class SimilarSelectors {
   }
 
   private static String matchers(UserQuery query) {
-    return String.join(
-        ",", ((Selector) query.parsed()).matchers().stream().map(CheckSelector::text).toList());
+    return Matcher.join(((Selector) query.parsed()).matchers());
   }
 
   private static UserQuery merged(List<UserQuery> alike) {

@@ -2,7 +2,7 @@ package dev.panopticon.rules.lint;
 
 import dev.panopticon.core.internal.promql.PromqlExpression.Call;
 import dev.panopticon.core.internal.promql.PromqlExpression.Grouping;
-import dev.panopticon.rules.internal.promql.Queries;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,7 +28,9 @@ record Aggregation(boolean keeps, List<String> labels, Optional<String> maker) {
 
   /** Returns the aggregation, or nothing where the query is anything else. */
   static Optional<Aggregation> of(String query) {
-    return Queries.parse(query).orElse(null) instanceof Call call ? of(call) : Optional.empty();
+    return QueryFacts.of(query).tree().orElse(null) instanceof Call call
+        ? of(call)
+        : Optional.empty();
   }
 
   private static Optional<Aggregation> of(Call call) {
@@ -45,10 +47,10 @@ record Aggregation(boolean keeps, List<String> labels, Optional<String> maker) {
   }
 
   private static Stream<String> equalLabels(Call call) {
-    return Queries.selectors(call).stream()
+    return call.selectors().stream()
         .flatMap(selector -> selector.matchers().stream())
-        .filter(matcher -> matcher.operator().equals("="))
-        .map(matcher -> matcher.unquotedLabel());
+        .filter(matcher -> matcher.isEquality())
+        .map(matcher -> matcher.label());
   }
 
   /** Returns whether its only sample has no labels. */

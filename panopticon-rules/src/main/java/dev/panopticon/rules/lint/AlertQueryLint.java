@@ -1,15 +1,13 @@
 package dev.panopticon.rules.lint;
 
-import static dev.panopticon.rules.internal.promql.Queries.bare;
-
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlException;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlExpression.Binary;
 import dev.panopticon.core.internal.promql.PromqlExpression.Call;
-import dev.panopticon.core.internal.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.rules.alert.AlertAdvice;
 import dev.panopticon.rules.internal.loader.QueryLocation;
-import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.lint.Lint.CheckLint;
 import dev.panopticon.rules.problem.Code;
 import java.util.LinkedHashMap;
@@ -55,7 +53,7 @@ final class AlertQueryLint implements CheckLint {
   /** Returns advice on rewriting an alert expression, or empty for any other query. */
   static Optional<String> advice(String query) {
     try {
-      return isAlert(PromqlParser.parse(query))
+      return isAlert(ParsedQuery.parse(query).root())
           ? Optional.of(AlertAdvice.of(query))
           : Optional.empty();
     } catch (PromqlException unknown) {
@@ -65,13 +63,13 @@ final class AlertQueryLint implements CheckLint {
 
   /** Returns whether a query filters in the direction of its condition, and so is no alert. */
   static boolean keepsHealthySamples(String query, String healthy) {
-    if (!(Queries.parse(query).map(Queries::bare).orElse(null) instanceof Binary filter)
+    if (!(QueryFacts.of(query).tree().orElse(null) instanceof Binary filter)
         || !isFilter(filter)
         || filter.left().isScalar()) {
       return false;
     }
     String condition = healthy.replace(" ", "");
-    String limit = query.substring(filter.right().start(), filter.right().end()).replace(" ", "");
+    String limit = ParsedQuery.parse(query).text(filter.right()).replace(" ", "");
     return switch (filter.operator()) {
       case "<", "<=", ">", ">=" -> condition.startsWith("value" + filter.operator().charAt(0));
       default -> condition.equals("value" + filter.operator() + limit);
@@ -79,7 +77,7 @@ final class AlertQueryLint implements CheckLint {
   }
 
   private static boolean isAlert(PromqlExpression expression) {
-    PromqlExpression bare = bare(expression);
+    PromqlExpression bare = expression.bare();
     if (bare instanceof Call call) {
       return call.name().startsWith("absent");
     }
@@ -88,7 +86,7 @@ final class AlertQueryLint implements CheckLint {
     }
     return switch (binary.operator()) {
       case "or" -> isAlert(binary.left()) && isAlert(binary.right());
-      case "and", "unless" -> bare(binary.left()) instanceof Binary left && isFilter(left);
+      case "and", "unless" -> binary.left().bare() instanceof Binary left && isFilter(left);
       default -> isFilter(binary);
     };
   }

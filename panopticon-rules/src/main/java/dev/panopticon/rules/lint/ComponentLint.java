@@ -3,7 +3,7 @@ package dev.panopticon.rules.lint;
 import dev.panopticon.core.cluster.Dependency;
 import dev.panopticon.core.cluster.Group;
 import dev.panopticon.core.cluster.Impact;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.rules.internal.loader.Components;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
@@ -108,7 +108,7 @@ record ComponentLint(LintedCluster cluster) {
                 (check.id().equals("up")
                         && component.source().map().section("parameters").has("pushed_job"))
                     || check.queries().stream()
-                        .flatMap(query -> ReadMetrics.names(query.text()))
+                        .flatMap(query -> QueryFacts.of(query.text()).metrics().stream())
                         .anyMatch("push_time_seconds"::equals));
   }
 
@@ -152,7 +152,7 @@ record ComponentLint(LintedCluster cluster) {
               .noneMatch(
                   query ->
                       query.metric().equals("up")
-                          || ReadMetrics.leading("up", query.query().text()).isPresent())) {
+                          || QueryFacts.of(query.query().text()).startsWith("up"))) {
         cluster.report(
             component,
             Code.NO_JOBS,
@@ -166,7 +166,7 @@ record ComponentLint(LintedCluster cluster) {
   private static Stream<QueryLocation> queriesOf(String job, Stream<LoadedCheck> checks) {
     return checks
         .flatMap(check -> QueryLocation.of(check).stream())
-        .filter(query -> ReadMetrics.jobs(query.query().text()).contains(job));
+        .filter(query -> QueryFacts.of(query.query().text()).jobs().contains(job));
   }
 
   private static String jobName(Node.Scalar written, LoadedComponent component) {

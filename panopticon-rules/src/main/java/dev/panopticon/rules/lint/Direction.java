@@ -5,7 +5,7 @@ import dev.panopticon.core.internal.promql.PromqlExpression.Binary;
 import dev.panopticon.core.internal.promql.PromqlExpression.Call;
 import dev.panopticon.core.internal.promql.PromqlExpression.Range;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
-import dev.panopticon.rules.internal.promql.Queries;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -30,11 +30,11 @@ enum Direction {
       Pattern.compile("(?i)" + STATUS + "(=~?.(2..|ok|success)|!~.5..).|mode=.idle.");
 
   static Direction of(String query) {
-    return Queries.parse(query).map(Direction::of).orElse(UNKNOWN);
+    return QueryFacts.of(query).tree().map(Direction::of).orElse(UNKNOWN);
   }
 
   static Direction of(PromqlExpression whole) {
-    PromqlExpression part = Queries.bare(whole);
+    PromqlExpression part = whole.bare();
     if (part instanceof Selector selector) {
       return ofSeries(selector);
     }
@@ -52,7 +52,7 @@ enum Direction {
   private static Direction ofSeries(Selector selector) {
     String name = selector.name().orElse("");
     MetricKind kind = MetricKind.of(name);
-    List<String> matchers = Queries.matchers(selector);
+    List<String> matchers = selector.normalizedMatchers();
     if (name.matches(".*_(total|count)")) {
       if (matchers.stream().anyMatch(OF_FAILURES.asMatchPredicate())) {
         return RISES;

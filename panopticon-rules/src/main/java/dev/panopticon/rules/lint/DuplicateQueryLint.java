@@ -2,7 +2,7 @@ package dev.panopticon.rules.lint;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.HoldTimes;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.loader.QueryLocation;
@@ -78,6 +78,6 @@ final class DuplicateQueryLint implements CheckLint {
   }
 
   private static boolean isUp(Set<Query> queries) {
-    return queries.stream().allMatch(query -> ReadMetrics.leading("up", query.text()).isPresent());
+    return queries.stream().allMatch(query -> QueryFacts.of(query.text()).startsWith("up"));
   }
 }

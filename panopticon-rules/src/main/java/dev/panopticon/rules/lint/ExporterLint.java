@@ -3,7 +3,7 @@ package dev.panopticon.rules.lint;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Check.ExporterSignal;
 import dev.panopticon.core.cluster.Component;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.rules.lint.Lint.CheckLint;
 import dev.panopticon.rules.problem.Code;
 import java.util.regex.Pattern;
@@ -29,7 +29,7 @@ final class ExporterLint implements CheckLint {
     Check check = linted.check();
     if (isScrape(check)
         && check.queries().stream()
-            .flatMap(query -> ReadMetrics.names(query.text()))
+            .flatMap(query -> QueryFacts.of(query.text()).metrics().stream())
             .noneMatch(UP.asPredicate())) {
       report(
           linted,

@@ -1,7 +1,7 @@
 package dev.panopticon.rules.lint;
 
 import dev.panopticon.core.check.Condition.Truth;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.rules.lint.Lint.CheckLint;
@@ -171,7 +171,8 @@ final class LimitLint implements CheckLint {
     boolean isZeroHealthy = bands.rating(0).filter(Rating::isHealthy).isPresent();
     if (MetricKind.of(measured.metric()) == MetricKind.FLAG
         && !measured.metric().matches(".*(is_leader|not_).*")
-        && !ReadMetrics.hasValue("false", query)) {
+        && !QueryFacts.of(query).matchers().stream()
+            .anyMatch(one -> one.value().contains("false"))) {
       return isZeroHealthy && bands.rating(1).filter(one -> !one.isHealthy()).isPresent();
     }
     if (rated.size() < 2) {

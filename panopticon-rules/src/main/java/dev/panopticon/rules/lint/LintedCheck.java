@@ -3,7 +3,9 @@ package dev.panopticon.rules.lint;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Question;
 import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.expression.ExpressionNode;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
@@ -11,7 +13,6 @@ import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.parameter.ParameterValues;
 import dev.panopticon.rules.internal.loader.source.ShippedPacks;
-import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -167,19 +169,19 @@ record LintedCheck(
                         .collect(Collectors.joining(" or ", fold + "(", ")"))));
     // The arithmetic of a formula is also PromQL.
     String formula = isQueried(number) ? number : map().text("value");
-    StringBuilder query = new StringBuilder();
-    int copied = 0;
-    for (Selector name : Queries.selectors(formula)) {
-      query
-          .append(formula, copied, name.start())
-          .append(queries.getOrDefault(name.name().orElse(""), "other"));
-      copied = name.end();
-      if (query.length() > MAX_EXAMINED_LENGTH) {
-        return "";
-      }
+    Function<Selector, String> query =
+        name -> queries.getOrDefault(name.name().orElse(""), "other");
+    ParsedQuery parsed = ParsedQuery.tryParse(formula).orElse(null);
+    if (parsed == null
+        || parsed.selectors().stream().map(query).mapToLong(String::length).sum()
+            > MAX_EXAMINED_LENGTH) {
+      return "";
     }
-    String text = query.append(formula, copied, formula.length()).toString();
-    return Queries.parse(text).filter(whole -> whole.all().size() < MAX_EXAMINED_PARTS).isPresent()
+    String text = parsed.withSelectors(query);
+    return QueryFacts.of(text)
+            .tree()
+            .filter(whole -> whole.all().size() < MAX_EXAMINED_PARTS)
+            .isPresent()
         ? text
         : "";
   }

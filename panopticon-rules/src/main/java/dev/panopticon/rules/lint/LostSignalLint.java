@@ -1,18 +1,15 @@
 package dev.panopticon.rules.lint;
 
-import dev.panopticon.core.internal.promql.Constants;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlExpression.Binary;
 import dev.panopticon.core.internal.promql.PromqlExpression.Call;
 import dev.panopticon.core.internal.promql.PromqlExpression.Range;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
-import dev.panopticon.core.internal.promql.RangeDurations;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.loader.QueryLocation;
 import dev.panopticon.rules.internal.loader.source.ShippedPacks;
-import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.lint.Lint.CheckLint;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Place;
@@ -45,8 +42,8 @@ final class LostSignalLint implements CheckLint {
       return;
     }
     String query = check.asQuery(bands.number());
-    Queries.parse(query).stream()
-        .flatMap(whole -> new Value(check, Queries.bare(whole), query, bands).advice())
+    QueryFacts.of(query).tree().stream()
+        .flatMap(whole -> new Value(check, whole.bare(), query, bands).advice())
         .filter(one -> !one.isEmpty())
         .findFirst()
         .ifPresent(one -> check.report(Code.WRONG_QUANTITY, place.get(), one));
@@ -90,7 +87,7 @@ final class LostSignalLint implements CheckLint {
       }
       return call.name().endsWith("rate")
               && metric(inner).contains("restarts")
-              && !Queries.has(Binary.class, whole)
+              && !whole.has(Binary.class)
               && isHealthy(0.9)
           ? "rate() gives restarts a second, which never reach this limit; write increase()"
           : "";
@@ -102,18 +99,18 @@ final class LostSignalLint implements CheckLint {
     private String ofCount(Call call, PromqlExpression inner) {
       PromqlExpression rated =
           whole instanceof Binary ratio && ratio.operator().matches("/|or")
-              ? Queries.bare(ratio.left())
+              ? ratio.left().bare()
               : whole;
       MetricKind kind = MetricKind.of(inner);
       boolean isRatedElsewhere =
-          siblings().anyMatch(other -> Queries.selects(other, metric(inner)));
+          siblings().anyMatch(other -> QueryFacts.of(other.text()).isSelectorOf(metric(inner)));
       boolean needsValues =
           kind == MetricKind.FLAG
               ? !isHealthy(0) && !isRatedElsewhere && !(isHealthy(1) && check.map().has("fold"))
               : isHealthy(1)
                   && isHealthy(0)
                   && (kind.isGauge() || Direction.of(inner) == Direction.RISES)
-                  && !Queries.has(Binary.class, inner);
+                  && !inner.has(Binary.class);
       return call.equals(rated) && needsValues
           ? "'%s' counts samples whatever their values are; write '%s'"
               .formatted(call.name(), call.name().replace("count", "sum"))
@@ -121,10 +118,10 @@ final class LostSignalLint implements CheckLint {
     }
 
     private String ofQuantile(Call call, PromqlExpression inner) {
-      if (metric(inner).matches("[^:]*_bucket") && !Queries.has(Range.class, inner)) {
+      if (metric(inner).matches("[^:]*_bucket") && !inner.has(Range.class)) {
         return "this is the quantile since the process started, which hardly moves; apply rate() to the buckets";
       }
-      return Constants.value(call.operands().get(0), query).orElse(1) < 0.5
+      return call.operands().get(0).constant().orElse(1) < 0.5
               && Direction.of(call) == Direction.RISES
           ? "this quantile shows only the quickest requests; write 0.95 for the slowest 5 %"
           : "";
@@ -140,16 +137,16 @@ final class LostSignalLint implements CheckLint {
                   .isPresent()
               || check.check().voters().by().stream().anyMatch(ONE_DISK.asMatchPredicate());
       boolean hasSeveral =
-          Queries.selectors(call).stream()
+          call.selectors().stream()
               .filter(one -> MetricKind.of(one) == MetricKind.DISK)
               .anyMatch(
                   one ->
                       one.matchers().stream()
                           .noneMatch(
                               matcher ->
-                                  matcher.operator().equals("=")
+                                  matcher.isEquality()
                                       && ONE_DISK.matcher(matcher.label()).matches()));
-      return hasSeveral && !keepsDisks && !Queries.has(Range.class, call)
+      return hasSeveral && !keepsDisks && !call.has(Range.class)
           ? "'%s' lets an empty disk hide a full one; remove it, so that each disk is rated"
               .formatted(call.name())
           : "";
@@ -174,7 +171,7 @@ final class LostSignalLint implements CheckLint {
     }
 
     private String ofSeries() {
-      List<Selector> selectors = Queries.selectors(whole);
+      List<Selector> selectors = whole.selectors();
       if (selectors.size() == 1
           && metric(whole).matches("node_(filesystem_size|memory_MemTotal)_bytes")
           && !whole.uses("count", "count_over_time", "count_values")
@@ -188,30 +185,30 @@ final class LostSignalLint implements CheckLint {
       }
       boolean hasOneCode =
           selectors.stream()
-              .flatMap(one -> Queries.matchers(one).stream())
+              .flatMap(one -> one.normalizedMatchers().stream())
               .anyMatch(one -> one.matches("\\w*(code|status)=~?.500."));
       return hasOneCode
               && metric(whole).contains("http")
               && siblings()
                   .noneMatch(
                       other ->
-                          ReadMetrics.reads(metric(whole), other.text())
-                              && ReadMetrics.matchers(other.text()).stream()
-                                  .anyMatch(one -> one.value().startsWith("5", 1)))
+                          QueryFacts.of(other.text()).reads(metric(whole))
+                              && QueryFacts.of(other.text()).matchers().stream()
+                                  .anyMatch(one -> one.value().startsWith("5")))
           ? "this misses the status codes 502, 503 and 504; write =~\"5..\""
           : "";
     }
 
     private String ofTime() {
-      List<Selector> selectors = Queries.selectors(whole);
-      if (RangeDurations.endsBefore(LONG_RANGE.minusSeconds(1), query)) {
+      List<Selector> selectors = whole.selectors();
+      if (QueryFacts.of(query).endsBefore(LONG_RANGE.minusSeconds(1))) {
         return "this rates only the past; remove the offset";
       }
       if (selectors.size() == 1
           && EVENTS.matcher(metric(whole)).matches()
-          && !Queries.has(Range.class, whole)
+          && !whole.has(Range.class)
           && !whole.uses("count")
-          && !Queries.has(Binary.class, whole)
+          && !whole.has(Binary.class)
           && !isHealthy(0)
           && isHealthy(Double.MAX_VALUE)) {
         return "a counter keeps its value when the work stops; apply rate(), or use 'steady'";
@@ -223,14 +220,14 @@ final class LostSignalLint implements CheckLint {
               && isLong(query)
               && siblings()
                   .map(Query::text)
-                  .filter(other -> ReadMetrics.reads(metric(whole), other))
+                  .filter(other -> QueryFacts.of(other).reads(metric(whole)))
                   .allMatch(Value::isLong)
           ? "a mean over an hour or more hides the start of an outage; use a range such as [5m], here or in a second check"
           : "";
     }
 
     private static boolean isLong(String query) {
-      List<Duration> ranges = RangeDurations.of(query);
+      List<Duration> ranges = QueryFacts.of(query).ranges();
       return !ranges.isEmpty() && ranges.stream().allMatch(one -> one.compareTo(LONG_RANGE) >= 0);
     }
 
@@ -245,7 +242,7 @@ final class LostSignalLint implements CheckLint {
     }
 
     private static String metric(PromqlExpression part) {
-      return Queries.selectors(part).stream().findFirst().flatMap(Selector::name).orElse("");
+      return part.selectors().stream().findFirst().flatMap(Selector::name).orElse("");
     }
   }
 }

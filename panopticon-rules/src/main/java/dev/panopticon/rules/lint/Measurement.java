@@ -2,7 +2,8 @@ package dev.panopticon.rules.lint;
 
 import dev.panopticon.core.check.Question;
 import dev.panopticon.core.internal.promql.PromqlExpression;
-import dev.panopticon.rules.internal.promql.Queries;
+import dev.panopticon.core.internal.promql.QueryFacts;
+import java.util.OptionalDouble;
 import java.util.regex.Pattern;
 
 /**
@@ -38,7 +39,7 @@ record Measurement(Scale scale, String metric) {
   /** Returns what a number of a check is. */
   static Measurement of(LintedCheck check, String number) {
     String text = check.asQuery(number);
-    Measurement found = Queries.parse(text).map(whole -> read(whole, text)).orElse(UNKNOWN);
+    Measurement found = QueryFacts.of(text).tree().map(whole -> read(whole)).orElse(UNKNOWN);
     if (!number.equals(Question.VALUE) || found.scale != Scale.OTHER) {
       return found;
     }
@@ -53,17 +54,17 @@ record Measurement(Scale scale, String metric) {
     return new Measurement(other, metric);
   }
 
-  private static Measurement read(PromqlExpression whole, String text) {
-    PromqlExpression part = Queries.bare(whole);
+  private static Measurement read(PromqlExpression whole) {
+    PromqlExpression part = whole.bare();
     if (part instanceof PromqlExpression.Selector selector) {
       String name = selector.name().orElse("");
       return new Measurement(scale(name), name);
     }
     if (part instanceof PromqlExpression.Binary binary) {
-      return combined(binary, text);
+      return combined(binary);
     }
     if (part instanceof PromqlExpression.Call call && !call.operands().isEmpty()) {
-      Measurement inner = read(call.operands().get(call.operands().size() - 1), text);
+      Measurement inner = read(call.operands().get(call.operands().size() - 1));
       if (RATES.matcher(call.name()).matches()) {
         boolean isOfCore =
             inner.metric.equals("node_cpu_seconds_total") && call.name().endsWith("rate");
@@ -72,37 +73,45 @@ record Measurement(Scale scale, String metric) {
       boolean addsShares = call.name().equals("sum") && inner.isQuotient();
       return KEEPING.matcher(call.name()).matches() && !addsShares ? inner : UNKNOWN;
     }
-    return part instanceof PromqlExpression.Range range ? read(range.operand(), text) : UNKNOWN;
+    return part instanceof PromqlExpression.Range range ? read(range.operand()) : UNKNOWN;
   }
 
   private boolean isQuotient() {
     return scale == Scale.SHARE || scale == Scale.RATIO;
   }
 
-  private static Measurement combined(PromqlExpression.Binary binary, String text) {
-    Measurement left = read(binary.left(), text);
-    Measurement right = read(binary.right(), text);
-    String first = text.substring(binary.left().start(), binary.left().end());
-    String second = text.substring(binary.right().start(), binary.right().end());
+  private static Measurement combined(PromqlExpression.Binary binary) {
+    Measurement left = read(binary.left());
+    Measurement right = read(binary.right());
+    PromqlExpression first = binary.left();
+    PromqlExpression second = binary.right();
     return switch (binary.operator()) {
       case "/" -> left.dividedBy(right);
       case "or" -> left;
       case "*" ->
-          first.equals("100")
+          is(100, first)
               ? right.in(Scale.PERCENT)
-              : second.equals("100") ? left.in(Scale.PERCENT) : UNKNOWN;
+              : is(100, second) ? left.in(Scale.PERCENT) : UNKNOWN;
       case "-" -> {
-        if (second.equals("time()")) {
+        if (isNow(second)) {
           yield left.in(Scale.SECONDS_LEFT);
         }
-        if (first.equals("time()")) {
+        if (isNow(first)) {
           yield right.in(Scale.SECONDS_AGO);
         }
-        boolean keepsScale = (first.equals("1") && right.isQuotient()) || left.scale == right.scale;
+        boolean keepsScale = (is(1, first) && right.isQuotient()) || left.scale == right.scale;
         yield keepsScale ? UNKNOWN.in(right.scale) : UNKNOWN;
       }
       default -> UNKNOWN;
     };
+  }
+
+  private static boolean is(double number, PromqlExpression part) {
+    return part.constant().equals(OptionalDouble.of(number));
+  }
+
+  private static boolean isNow(PromqlExpression part) {
+    return part.bare() instanceof PromqlExpression.Call call && call.name().equals("time");
   }
 
   private Measurement dividedBy(Measurement whole) {

@@ -3,7 +3,6 @@ package dev.panopticon.rules.lint;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlExpression.Range;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
-import dev.panopticon.rules.internal.promql.Queries;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -42,7 +41,7 @@ enum MetricKind {
 
   /** Returns the kind of a selector or of its range, and {@link #OTHER} for a computed value. */
   static MetricKind of(PromqlExpression part) {
-    PromqlExpression series = Queries.bare(part instanceof Range range ? range.operand() : part);
+    PromqlExpression series = (part instanceof Range range ? range.operand() : part).bare();
     return series instanceof Selector selector ? of(selector.name().orElse("")) : OTHER;
   }
 

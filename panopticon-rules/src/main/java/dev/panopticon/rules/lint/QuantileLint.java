@@ -1,7 +1,7 @@
 package dev.panopticon.rules.lint;
 
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.rules.internal.loader.QueryLocation;
-import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.lint.Lint.CheckLint;
 import dev.panopticon.rules.problem.Code;
 
@@ -26,16 +26,16 @@ final class QuantileLint implements CheckLint {
 
   /** A query that filters NaN out is safe only if its result may be missing. */
   private static boolean failsWithoutTraffic(QueryLocation query, LintedCheck check) {
-    if (!Queries.uses(query.query(), "histogram_quantile")) {
+    if (!QueryFacts.of(query.query().text()).uses("histogram_quantile")) {
       return false;
     }
     boolean mayBeMissing =
-        Queries.uses(query.query(), "or")
+        QueryFacts.of(query.query().text()).uses("or")
             || query.input().alternatives().size() > 1
             || (query.isFirst()
                 ? check.check().voters().expected() == 0
                 : check.check().question().absent().isPresent());
     return !(mayBeMissing
-        && Queries.uses(query.query(), "<", "<=", ">", ">=", "==", "and", "unless"));
+        && QueryFacts.of(query.query().text()).uses("<", "<=", ">", ">=", "==", "and", "unless"));
   }
 }

@@ -1,9 +1,9 @@
 package dev.panopticon.rules.lint;
 
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.rules.internal.loader.QueryLocation;
 import dev.panopticon.rules.internal.loader.source.AmbiguousOverride;
 import dev.panopticon.rules.internal.loader.source.ShippedPacks;
-import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.lint.Lint.CheckLint;
@@ -96,7 +96,7 @@ final class ReleasedFormulaLint implements CheckLint {
   }
 
   private static boolean isForeign(QueryLocation query, Source pack) {
-    return Queries.selectors(query.query().text()).stream()
+    return QueryFacts.of(query.query().text()).selectors().stream()
         .flatMap(selector -> selector.name().stream())
         .noneMatch(metric -> mentions(pack, metric));
   }

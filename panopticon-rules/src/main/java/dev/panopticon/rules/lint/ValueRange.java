@@ -1,11 +1,12 @@
 package dev.panopticon.rules.lint;
 
-import dev.panopticon.core.internal.promql.Constants;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlExpression.Binary;
 import dev.panopticon.core.internal.promql.PromqlExpression.Call;
 import dev.panopticon.core.internal.promql.PromqlExpression.Range;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.rules.internal.promql.Queries;
 import java.util.OptionalDouble;
@@ -26,12 +27,12 @@ record ValueRange(double min, double max) {
   }
 
   static ValueRange of(String query) {
-    return Queries.parse(query).map(whole -> of(whole, query)).orElse(ANY);
+    return QueryFacts.of(query).parsed().map(parsed -> of(parsed.root(), parsed)).orElse(ANY);
   }
 
-  private static ValueRange of(PromqlExpression whole, String query) {
-    PromqlExpression part = Queries.bare(whole);
-    OptionalDouble constant = Constants.value(part, query);
+  private static ValueRange of(PromqlExpression whole, ParsedQuery query) {
+    PromqlExpression part = whole.bare();
+    OptionalDouble constant = part.constant();
     if (constant.isPresent()) {
       return spanning(constant.getAsDouble());
     }
@@ -60,7 +61,7 @@ record ValueRange(double min, double max) {
     };
   }
 
-  private static ValueRange ofCall(Call call, String query) {
+  private static ValueRange ofCall(Call call, ParsedQuery query) {
     ValueRange inner = call.operands().size() == 1 ? of(call.operands().get(0), query) : ANY;
     return switch (call.name().replace("_over_time", "")) {
       case "time" -> spanning(NOW);
@@ -71,7 +72,7 @@ record ValueRange(double min, double max) {
     };
   }
 
-  private static ValueRange combined(Binary binary, String query) {
+  private static ValueRange combined(Binary binary, ParsedQuery query) {
     ValueRange left = of(binary.left(), query);
     ValueRange right = of(binary.right(), query);
     return switch (binary.operator()) {
@@ -93,19 +94,19 @@ record ValueRange(double min, double max) {
   }
 
   /** Returns whether both sides compute the same, the first one of a part of the second. */
-  private static boolean isPart(PromqlExpression part, PromqlExpression whole, String query) {
-    if (Queries.selectors(part).size() != 1
-        || Queries.selectors(whole).size() != 1
+  private static boolean isPart(PromqlExpression part, PromqlExpression whole, ParsedQuery query) {
+    if (part.selectors().size() != 1
+        || whole.selectors().size() != 1
         || !Queries.withoutSelector(part, query).equals(Queries.withoutSelector(whole, query))) {
       return false;
     }
-    Selector some = Queries.selectors(part).get(0);
-    Selector all = Queries.selectors(whole).get(0);
+    Selector some = part.selectors().get(0);
+    Selector all = whole.selectors().get(0);
     if (some.name().equals(all.name())) {
-      return Queries.bare(part) instanceof Call call
+      return part.bare() instanceof Call call
           && call.name().startsWith("sum")
           && some.matchers().size() > all.matchers().size()
-          && Queries.matchers(some).containsAll(Queries.matchers(all));
+          && some.normalizedMatchers().containsAll(all.normalizedMatchers());
     }
     return some.name()
         .orElse("")

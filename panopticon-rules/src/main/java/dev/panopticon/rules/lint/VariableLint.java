@@ -1,9 +1,9 @@
 package dev.panopticon.rules.lint;
 
-import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.Matcher;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.rules.internal.loader.QueryLocation;
 import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
-import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
@@ -12,7 +12,6 @@ import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Place;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -37,11 +36,11 @@ final class VariableLint implements CheckLint {
     negations(check);
     for (QueryLocation query : QueryLocation.of(check.loaded())) {
       for (String value : labelValues(query.query().text())) {
-        Matcher variable = VARIABLE.matcher(value);
+        java.util.regex.Matcher variable = VARIABLE.matcher(value);
         while (variable.find()) {
           report(variable, query, check);
         }
-        Matcher unseen = UNSEEN.matcher(value);
+        java.util.regex.Matcher unseen = UNSEEN.matcher(value);
         if (unseen.find() && query.query().text().contains(unseen.group())) {
           check.report(
               Code.FOREIGN_VARIABLE,
@@ -67,7 +66,8 @@ final class VariableLint implements CheckLint {
     }
   }
 
-  private static void report(Matcher variable, QueryLocation query, LintedCheck check) {
+  private static void report(
+      java.util.regex.Matcher variable, QueryLocation query, LintedCheck check) {
     if (variable.group().equals(ParameterScope.NAME_REFERENCE)
         && check.owner().source().map().has("each")) {
       return; // each member of the family gets its own name
@@ -115,7 +115,7 @@ final class VariableLint implements CheckLint {
     return Stream.of(keys).flatMap(key -> map.get(key).stream()).flatMap(Node::scalars);
   }
 
-  private static String name(Matcher variable) {
+  private static String name(java.util.regex.Matcher variable) {
     return variable.group(variable.start(1) >= 0 ? 1 : variable.start(2) >= 0 ? 2 : 3);
   }
 
@@ -139,9 +139,9 @@ final class VariableLint implements CheckLint {
     if (isPlain(query)) {
       return List.of();
     }
-    return Queries.selectors(query).stream()
+    return QueryFacts.of(query).selectors().stream()
         .flatMap(selector -> selector.matchers().stream())
-        .map(PromqlExpression.Matcher::value)
+        .map(Matcher::writtenValue)
         .toList();
   }
 }

@@ -1,14 +1,15 @@
 package dev.panopticon.rules.lint;
 
 import dev.panopticon.core.check.Check;
+import dev.panopticon.core.internal.promql.Matcher;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlExpression.Binary;
 import dev.panopticon.core.internal.promql.PromqlExpression.Call;
-import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
 import dev.panopticon.core.internal.promql.PromqlExpression.Range;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
 import dev.panopticon.core.internal.promql.PromqlExpression.Shifted;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.internal.traffic.TrafficRule;
 import dev.panopticon.core.internal.traffic.Window;
@@ -56,9 +57,8 @@ final class WrongQuantityLint implements CheckLint {
       report(
           check,
           query,
-          Queries.parse(text).stream()
-              .flatMap(whole -> whole.all().stream())
-              .map(part -> ofPart(part, text)));
+          QueryFacts.of(text).parsed().stream()
+              .flatMap(whole -> whole.root().all().stream().map(part -> ofPart(part, whole))));
     }
   }
 
@@ -69,13 +69,13 @@ final class WrongQuantityLint implements CheckLint {
         .ifPresent(one -> check.report(Code.WRONG_QUANTITY, query.place(), one));
   }
 
-  private static String ofPart(PromqlExpression part, String query) {
+  private static String ofPart(PromqlExpression part, ParsedQuery query) {
     if (part instanceof Selector selector) {
       return equalTo(selector, REGEX)
           .map(
               one ->
                   "%1$s=%2$s compares the value as a string; write %1$s=~%2$s"
-                      .formatted(one.label(), one.value()))
+                      .formatted(one.writtenLabel(), one.writtenValue()))
           .orElse("");
     }
     return (part instanceof Binary ratio && ratio.operator().equals("/"))
@@ -83,10 +83,10 @@ final class WrongQuantityLint implements CheckLint {
         : "";
   }
 
-  private static String ofRatio(Binary ratio, String query) {
+  private static String ofRatio(Binary ratio, ParsedQuery query) {
     String above = metric(ratio.left());
     String below = metric(ratio.right());
-    if (above.isEmpty() || Queries.has(Shifted.class, ratio)) {
+    if (above.isEmpty() || ratio.has(Shifted.class)) {
       return "";
     }
     if (above.endsWith("seconds_count") && below.equals(above.replaceFirst("_count$", "_sum"))) {
@@ -94,17 +94,17 @@ final class WrongQuantityLint implements CheckLint {
     }
     if (above.endsWith("_sum")
         && below.equals(above.replaceFirst("_sum$", "_count"))
-        && !Queries.has(Range.class, ratio)) {
+        && !ratio.has(Range.class)) {
       return "this is the mean since the process started, which hardly moves; use 'durations'";
     }
     if (!above.matches("[^:]*_(total|count|sum)")
         || !(above.equals(below) || below.matches("[^:]*(requests_total|_seconds_count)"))) {
       return "";
     }
-    if (Queries.has(Range.class, ratio.left()) && !Queries.has(Range.class, ratio.right())) {
+    if (ratio.left().has(Range.class) && !ratio.right().has(Range.class)) {
       return "this divides a rate by all that was ever counted; use 'requests' and 'failed'";
     }
-    if (!Queries.has(Range.class, ratio) && below.contains("request")) {
+    if (!ratio.has(Range.class) && below.contains("request")) {
       return "this is the share since the process started, which hardly moves; use 'requests' and 'failed'";
     }
     if (calls("i?rate", ratio.left()) && calls("increase", ratio.right())) {
@@ -123,7 +123,7 @@ final class WrongQuantityLint implements CheckLint {
   }
 
   private static boolean calls(String names, PromqlExpression side) {
-    return !Queries.has(Binary.class, side)
+    return !side.has(Binary.class)
         && side.all().stream()
             .anyMatch(part -> part instanceof Call call && call.name().matches(names));
   }
@@ -137,14 +137,15 @@ final class WrongQuantityLint implements CheckLint {
                 query ->
                     ShippedPacks.contain(query.place())
                         || (!query.input().name().equals(TrafficRule.TARGETS)
-                            && ReadMetrics.hasValue("{name", query.query().text())))
+                            && QueryFacts.of(query.query().text()).matchers().stream()
+                                .anyMatch(one -> one.value().contains("{name"))))
         && Stream.of("value", "valid", "idle", "healthy")
             .noneMatch(key -> check.map().text(key).contains("name"));
   }
 
   /** Returns the name in the only selector of an expression, or else an empty string. */
   private static String metric(PromqlExpression side) {
-    List<Selector> all = Queries.selectors(side);
+    List<Selector> all = side.selectors();
     return all.size() == 1 ? all.get(0).name().orElse("") : "";
   }
 
@@ -152,18 +153,17 @@ final class WrongQuantityLint implements CheckLint {
     Optional<Matcher> probe = equalTo(counter, PROBE);
     if (probe.isPresent()) {
       return "this counts only probes; write %s!=%s"
-          .formatted(probe.get().label(), probe.get().value());
+          .formatted(probe.get().writtenLabel(), probe.get().writtenValue());
     }
     Set<String> own =
         jobs(
             check.component().checks().stream()
                 .filter(Check::isUp)
                 .flatMap(up -> up.queries().stream())
-                .flatMap(up -> Queries.selectors(up.text()).stream()));
+                .flatMap(up -> QueryFacts.of(up.text()).selectors().stream()));
     // A further matcher may select this service in the counter of a proxy or a caller.
     if (own.size() != 1
-        || counter.matchers().stream()
-            .anyMatch(one -> one.operator().startsWith("=") && !isJob(one))) {
+        || counter.matchers().stream().anyMatch(one -> !one.isNegated() && !isJob(one))) {
       return "";
     }
     Set<String> counted = jobs(Stream.of(counter));
@@ -187,28 +187,24 @@ final class WrongQuantityLint implements CheckLint {
   }
 
   private static Stream<Selector> selectors(QueryLocation query) {
-    return Queries.selectors(query.query().text()).stream();
+    return QueryFacts.of(query.query().text()).selectors().stream();
   }
 
   private static Set<String> jobs(Stream<Selector> selectors) {
     return selectors
         .flatMap(one -> one.matchers().stream())
         .filter(WrongQuantityLint::isJob)
-        .map(one -> Names.quoted(withoutQuotes(one)))
+        .map(one -> Names.quoted(one.value()))
         .collect(Collectors.toSet());
   }
 
-  private static String withoutQuotes(Matcher matcher) {
-    return matcher.value().substring(1, matcher.value().length() - 1);
-  }
-
   private static boolean isJob(Matcher matcher) {
-    return matcher.label().equals("job") && matcher.operator().equals("=");
+    return matcher.fixes("job");
   }
 
   private static Optional<Matcher> equalTo(Selector selector, Pattern value) {
     return selector.matchers().stream()
-        .filter(one -> one.operator().equals("=") && value.matcher(withoutQuotes(one)).matches())
+        .filter(one -> one.isEquality() && value.matcher(one.value()).matches())
         .findFirst();
   }
 }

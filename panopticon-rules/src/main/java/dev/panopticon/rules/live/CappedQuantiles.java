@@ -2,6 +2,7 @@ package dev.panopticon.rules.live;
 
 import dev.panopticon.core.check.Question;
 import dev.panopticon.core.internal.promql.PromqlExpression.Call;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Numbers;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
@@ -13,7 +14,6 @@ import dev.panopticon.rules.internal.loader.QueryLocation;
 import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.probe.Selectors;
 import dev.panopticon.rules.internal.promql.Answers;
-import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Place;
@@ -57,7 +57,7 @@ final class CappedQuantiles {
       if (limit != null
           && !ShippedPacks.contain(location.place())
           && location.input().name().equals(name)
-          && Queries.parse(query).orElse(null) instanceof Call call
+          && QueryFacts.of(query).tree().orElse(null) instanceof Call call
           && call.name().equals("histogram_quantile")) {
         candidates.add(
             new Candidate(

@@ -1,9 +1,10 @@
 package dev.panopticon.rules.live;
 
 import dev.panopticon.core.check.Check;
+import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
-import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.suppress.Findings;
 import java.util.List;
 
@@ -18,8 +19,8 @@ record InspectedCheck(
   List<List<String>> jobs() {
     return owner.component().checks().stream()
         .filter(one -> one.isUp() && !check().isUp())
-        .flatMap(up -> Queries.selectors(up.queries().get(0).text()).stream().limit(1))
-        .map(Queries::matchers)
+        .flatMap(up -> QueryFacts.of(up.queries().get(0).text()).selectors().stream().limit(1))
+        .map(PromqlExpression.Selector::normalizedMatchers)
         .toList();
   }
 }

@@ -1,7 +1,7 @@
 package dev.panopticon.rules.live;
 
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.internal.promql.Matcher;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.internal.traffic.LabelCondition;
@@ -57,8 +57,8 @@ record OtherLabels(List<Labels> series) {
    */
   Optional<String> unmet(Selector selector, boolean isRequired) {
     for (Matcher matcher :
-        NearMisses.unmet(selector, series).filter(one -> one.operator().startsWith("=")).toList()) {
-      List<String> values = NearMisses.values(matcher.unquotedLabel(), series);
+        NearMisses.unmet(selector, series).filter(one -> !one.isNegated()).toList()) {
+      List<String> values = NearMisses.values(matcher.label(), series);
       if (values.isEmpty() && !LabelCondition.isOnlyOnFailures(matcher.label())) {
         return Optional.of("the metric has no label " + matcher.label());
       }

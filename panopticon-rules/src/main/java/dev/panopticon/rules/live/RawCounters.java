@@ -2,13 +2,13 @@ package dev.panopticon.rules.live;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.QueryLocation;
-import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.problem.Code;
 import java.util.ArrayList;
@@ -71,7 +71,7 @@ final class RawCounters {
 
   /** Returns the metric of a selector, or of its sum, maximum, minimum or average. */
   private static Optional<String> metric(Query query) {
-    PromqlExpression part = Queries.parse(query.text()).orElse(null);
+    PromqlExpression part = QueryFacts.of(query.text()).tree().orElse(null);
     while (part instanceof PromqlExpression.Parentheses
         || (part instanceof PromqlExpression.Call call
             && call.name().matches("(?i)sum|max|min|avg")

@@ -4,7 +4,7 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.check.Question.Split;
-import dev.panopticon.core.internal.promql.TotalQuery;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
@@ -13,7 +13,6 @@ import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.QueryLocation;
 import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.promql.Answers;
-import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
@@ -105,7 +104,7 @@ final class SampleInspector {
     List<Sample> samples = samples(List.of(query));
     return samples.size() == 1
         && samples.get(0).labels().without(List.of(Labels.NAME)).equals(Labels.none())
-        && TotalQuery.isTotal(query.text());
+        && QueryFacts.of(query.text()).isTotal();
   }
 
   private List<Sample> samples(Input input) {
@@ -204,7 +203,8 @@ final class SampleInspector {
 
   /** A pack may add a sample with fewer labels by {@code or}, to say that nothing is wrong. */
   private static boolean hasStandIn(QueryLocation location) {
-    return ShippedPacks.contain(location.place()) && Queries.uses(location.query(), "or");
+    return ShippedPacks.contain(location.place())
+        && QueryFacts.of(location.query().text()).uses("or");
   }
 
   /**

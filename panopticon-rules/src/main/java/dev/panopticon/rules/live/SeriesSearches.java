@@ -1,6 +1,6 @@
 package dev.panopticon.rules.live;
 
-import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.internal.promql.Matcher;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.sample.Answer;
@@ -46,10 +46,10 @@ final class SeriesSearches {
           : new Search(labels, Names.selector(one.alone().metric()));
     }
     Selector selector = one.parsed().orElseThrow();
-    List<String> scope = new ArrayList<>(Queries.matchers(selector));
+    List<String> scope = new ArrayList<>(selector.normalizedMatchers());
     scope.retainAll(one.of().jobs().stream().flatMap(List::stream).toList());
     return new Search(
-        selector.matchers().stream().map(Matcher::unquotedLabel).distinct().toList(),
+        selector.matchers().stream().map(Matcher::label).distinct().toList(),
         // In an outage, a failing check had series within a day.
         recent(selector, scope, one.of().isHealthy() ? "1h" : "1d"));
   }

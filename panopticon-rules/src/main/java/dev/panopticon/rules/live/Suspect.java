@@ -1,10 +1,10 @@
 package dev.panopticon.rules.live;
 
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.loader.QueryLocation;
 import dev.panopticon.rules.internal.probe.NoData;
-import dev.panopticon.rules.internal.promql.Queries;
 import java.util.Optional;
 
 /** A selector in doubt, or a whole query if it is unknown which of its selectors is empty. */
@@ -31,6 +31,6 @@ record Suspect(InspectedCheck of, QueryLocation at, String text, Lack lack) {
   }
 
   Optional<Selector> parsed() {
-    return Queries.selectors(text).stream().findFirst();
+    return QueryFacts.of(text).selectors().stream().findFirst();
   }
 }

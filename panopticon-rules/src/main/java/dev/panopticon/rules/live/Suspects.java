@@ -1,9 +1,9 @@
 package dev.panopticon.rules.live;
 
 import dev.panopticon.core.check.Check;
-import dev.panopticon.core.internal.promql.Constants;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlExpression.Binary;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.traffic.Window;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
@@ -190,7 +190,7 @@ final class Suspects {
 
   /** Returns whether {@code or} adds a constant, or a product with 0, for missing series. */
   private static boolean hasDefault(String query) {
-    return Queries.parse(query).stream()
+    return QueryFacts.of(query).tree().stream()
         .flatMap(whole -> whole.all().stream())
         .flatMap(
             part ->
@@ -203,7 +203,7 @@ final class Suspects {
                     || (part instanceof Binary product
                         && product.operator().equals("*")
                         && product.operands().stream()
-                            .anyMatch(one -> Constants.value(one, query).orElse(1) == 0)));
+                            .anyMatch(one -> one.constant().orElse(1) == 0)));
   }
 
   /** Returns whether no query of a check was written by the user, even through a parameter. */

@@ -1,7 +1,8 @@
 package dev.panopticon.rules.live;
 
-import dev.panopticon.core.internal.promql.MatcherInserter;
-import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.internal.promql.Matcher;
+import dev.panopticon.core.internal.promql.ParsedQuery;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.internal.traffic.FailedSeries.Selection;
@@ -16,7 +17,6 @@ import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.probe.NearMisses;
 import dev.panopticon.rules.internal.promql.Answers;
-import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.problem.Code;
@@ -97,7 +97,7 @@ final class UncountedFailures {
   }
 
   private Optional<Rates> rates(Selection selection) {
-    return Queries.selectors(selection.counter()).stream()
+    return QueryFacts.of(selection.counter()).selectors().stream()
         .filter(one -> one.metric().isPresent())
         .findFirst()
         .map(
@@ -110,7 +110,7 @@ final class UncountedFailures {
                       .toList();
               String all = metric + "{" + String.join(",", scope) + "}";
               String failed =
-                  MatcherInserter.insert(
+                  ParsedQuery.addMatchers(
                       Names.label(selection.conditions().get(0).label())
                           + "=~"
                           + Names.quoted(FAILURE),
@@ -125,7 +125,8 @@ final class UncountedFailures {
                       .map(
                           one ->
                               " unless rate(%s[5m])"
-                                  .formatted(MatcherInserter.insert(one.matchers(), one.counter())))
+                                  .formatted(
+                                      ParsedQuery.addMatchers(one.matchers(), one.counter())))
                       .distinct()
                       .collect(Collectors.joining());
               return new Rates(
@@ -170,7 +171,7 @@ final class UncountedFailures {
       Optional<String> matcher =
           selections(one.check())
               .limit(1)
-              .flatMap(selection -> Queries.selectors(selection.counter()).stream())
+              .flatMap(selection -> QueryFacts.of(selection.counter()).selectors().stream())
               .flatMap(selector -> NearMisses.unmet(selector, List.of(most)))
               .map(Matcher::text)
               .findFirst();

@@ -4,7 +4,7 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Question;
 import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.internal.pairing.SamplePairing;
-import dev.panopticon.core.internal.promql.TotalQuery;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
@@ -102,7 +102,7 @@ record UnjoinableSamples(Snapshot snapshot, String hostLabel, UnpairedSamples un
   /** With {@code absent}, a sample that lacks a join label puts the missing samples in doubt. */
   private Optional<String> lackingLabel(List<Input> later, List<String> join) {
     for (Input input : later) {
-      if (input.alternatives().stream().anyMatch(query -> TotalQuery.isTotal(query.text()))) {
+      if (input.alternatives().stream().anyMatch(query -> QueryFacts.of(query.text()).isTotal())) {
         continue;
       }
       for (Query query : input.alternatives()) {

@@ -1,7 +1,7 @@
 package dev.panopticon.rules.live;
 
 import dev.panopticon.core.internal.promql.Exclusion;
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.rules.internal.probe.NoData;
 import dev.panopticon.rules.internal.probe.Selectors;
@@ -32,7 +32,7 @@ record UnmatchedExclusions(SampleSource source) {
         checks.stream()
             .flatMap(UnmatchedExclusions::selectors)
             .distinct()
-            .map(one -> MatcherInserter.insert(value.matcher(), one))
+            .map(one -> ParsedQuery.addMatchers(value.matcher(), one))
             .toList();
     if (selectors.size() <= MAX_SELECTORS
         && NoData.unseen(source, selectors.stream(), "1d").containsAll(selectors)) {

@@ -1,6 +1,7 @@
 package dev.panopticon.rules.live;
 
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Answer;
@@ -12,7 +13,6 @@ import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.internal.probe.Selectors;
 import dev.panopticon.rules.internal.promql.Answers;
-import dev.panopticon.rules.internal.promql.Queries;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -72,7 +72,7 @@ record UntrustedSamples(SampleSource source, Snapshot snapshot, Collection<Query
     List<Query> selectors = new ArrayList<>();
     for (String selector : Selectors.in(query.text())) {
       for (String label : snapshot.replicas().labels()) {
-        selectors.add(Query.of(MatcherInserter.insert(Names.label(label) + "!=\"\"", selector)));
+        selectors.add(Query.of(ParsedQuery.addMatchers(Names.label(label) + "!=\"\"", selector)));
       }
     }
     return selectors;
@@ -94,7 +94,7 @@ record UntrustedSamples(SampleSource source, Snapshot snapshot, Collection<Query
   /** The source computes {@code up} for a job that pushes, so these samples lack its name. */
   private List<String> pushingJobs() {
     return queries.stream()
-        .filter(query -> Queries.selects(query, UP))
+        .filter(query -> QueryFacts.of(query.text()).isSelectorOf(UP))
         .flatMap(query -> Answers.samples(snapshot.answer(query)).stream())
         .map(Sample::labels)
         .filter(labels -> !labels.metric().equals(UP) && !labels.value("job").isEmpty())

@@ -1,11 +1,11 @@
 package dev.panopticon.rules.live;
 
-import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.internal.promql.Matcher;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.probe.NearMisses;
-import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.live.SeriesSearches.Search;
 import dev.panopticon.rules.problem.Code;
@@ -26,14 +26,13 @@ final class ValueLists {
     if (ShippedPacks.contain(place) || !query.text().contains("|")) {
       return;
     }
-    for (Selector selector : Queries.selectors(query.text())) {
+    for (Selector selector : QueryFacts.of(query.text()).selectors()) {
       for (Matcher matcher : selector.matchers()) {
         if (selector.metric().isPresent() && !NearMisses.alternatives(matcher).isEmpty()) {
-          List<String> scope = new ArrayList<>(Queries.matchers(selector));
+          List<String> scope = new ArrayList<>(selector.normalizedMatchers());
           scope.remove(matcher.text());
           Search search =
-              new Search(
-                  List.of(matcher.unquotedLabel()), SeriesSearches.recent(selector, scope, "1h"));
+              new Search(List.of(matcher.label()), SeriesSearches.recent(selector, scope, "1h"));
           lists.add(new ValueList(matcher, search, place, findings));
         }
       }

@@ -5,13 +5,13 @@ import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.insight.WhatIf;
 import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.rules.internal.promql.Queries;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -90,7 +90,7 @@ final class LostMajority {
     Map<Query, Answer> answers = new HashMap<>();
     for (Query query : queries) {
       List<String> labels =
-          Queries.parse(query.text()).orElse(null) instanceof PromqlExpression.Call call
+          QueryFacts.of(query.text()).tree().orElse(null) instanceof PromqlExpression.Call call
               ? call.grouping().map(PromqlExpression.Grouping::labels).orElse(List.of())
               : List.of();
       List<Sample> rows = new ArrayList<>();

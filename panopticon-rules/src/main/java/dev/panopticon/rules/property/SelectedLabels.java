@@ -1,13 +1,13 @@
 package dev.panopticon.rules.property;
 
+import dev.panopticon.core.internal.promql.Matcher;
 import dev.panopticon.core.internal.promql.PromqlExpression;
-import dev.panopticon.core.internal.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.promql.Queries;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
@@ -28,21 +28,19 @@ final class SelectedLabels {
    */
   static Map<String, String> of(Query query) {
     Map<String, String> labels = new TreeMap<>();
-    if (Queries.plain(query).isPresent()) {
-      PromqlExpression.Selector selector = PromqlParser.parseSelector(query.text());
+    if (Queries.plain(query).isPresent() && !QueryFacts.of(query.text()).selectors().isEmpty()) {
+      PromqlExpression.Selector selector = QueryFacts.of(query.text()).selectors().get(0);
       selector.metric().ifPresent(metric -> labels.put(Labels.NAME, metric));
-      for (PromqlExpression.Matcher matcher : selector.matchers()) {
-        String operand = matcher.unquotedValue();
+      for (Matcher matcher : selector.matchers()) {
+        String operand = matcher.value();
         String value =
             switch (matcher.operator()) {
-              case "=" -> operand;
-              case "=~" -> example(operand);
-              default -> operand.isEmpty() ? SOMETHING : "";
+              case EQUAL -> operand;
+              case MATCHES -> example(operand);
+              case NOT_EQUAL, NOT_MATCHES -> operand.isEmpty() ? SOMETHING : "";
             };
-        if (matcher.isMetricName()) {
-          labels.put(Labels.NAME, matcher.unquotedLabel());
-        } else if (!value.isEmpty()) {
-          labels.put(matcher.unquotedLabel(), value);
+        if (!value.isEmpty()) {
+          labels.put(matcher.label(), value);
         }
       }
     }
@@ -52,7 +50,9 @@ final class SelectedLabels {
   /** Returns a string that matches a regular expression, or the empty string if none is found. */
   private static String example(String regex) {
     String flat = regex;
-    for (Matcher group = GROUP.matcher(flat); group.find(); group = GROUP.matcher(flat)) {
+    for (java.util.regex.Matcher group = GROUP.matcher(flat);
+        group.find();
+        group = GROUP.matcher(flat)) {
       flat = group.replaceFirst("$1");
     }
     return Stream.of(flat.split("\\|"))

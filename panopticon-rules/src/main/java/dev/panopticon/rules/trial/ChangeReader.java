@@ -8,7 +8,7 @@ import dev.panopticon.core.cluster.Change.Scenario;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.insight.WhatIf;
-import dev.panopticon.core.internal.promql.ExcusedTargets;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
@@ -447,7 +447,7 @@ final class ChangeReader {
   }
 
   private void answer(Query query, Scalar samples) {
-    boolean isFiltered = !ExcusedTargets.withoutFilter(query.text()).equals(query.text());
+    boolean isFiltered = QueryFacts.of(query.text()).excuse().isPresent();
     if (Queries.plain(query).isPresent() && !isFiltered) {
       problems.add(
           Code.TEST_QUERY,

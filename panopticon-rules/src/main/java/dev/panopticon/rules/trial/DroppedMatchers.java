@@ -1,10 +1,9 @@
 package dev.panopticon.rules.trial;
 
-import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.internal.promql.Matcher;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
-import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Query;
-import dev.panopticon.rules.internal.promql.Queries;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,14 +20,12 @@ final class DroppedMatchers {
 
   /** Learns from the queries of a cluster which metrics several jobs have. */
   DroppedMatchers(Collection<Query> queries) {
-    queries.forEach(query -> Queries.selectors(query.text()).forEach(this::addJobs));
+    queries.forEach(query -> QueryFacts.of(query.text()).selectors().forEach(this::addJobs));
   }
 
   private void addJobs(Selector selector) {
     Set<String> ofMetric = jobs.computeIfAbsent(selector.name().orElse(""), key -> new HashSet<>());
-    selector.matchers().stream()
-        .filter(matcher -> matcher.label().equals(JOB))
-        .forEach(matcher -> ofMetric.add(matcher.value()));
+    selector.matchers(JOB).stream().forEach(matcher -> ofMetric.add(matcher.value()));
   }
 
   /**
@@ -36,9 +33,9 @@ final class DroppedMatchers {
    * left out, unless several have the metric: nothing else exports it.
    */
   List<Matcher> of(String query) {
-    return Queries.parse(query).orElse(null) instanceof Selector selector
+    return QueryFacts.of(query).tree().orElse(null) instanceof Selector selector
             && selector.name().isPresent()
-        ? matchers(selector).stream()
+        ? selector.labelMatchers().stream()
             .filter(
                 matcher -> !matcher.label().equals(JOB) || isOfSeveralJobs(selector.name().get()))
             .toList()
@@ -47,20 +44,5 @@ final class DroppedMatchers {
 
   private boolean isOfSeveralJobs(String metric) {
     return metric.equals("up") || jobs.getOrDefault(metric, Set.of()).size() > 1;
-  }
-
-  private static List<Matcher> matchers(Selector selector) {
-    return selector.matchers().stream()
-        .filter(matcher -> !matcher.isMetricName() && !matcher.label().equals(Labels.NAME))
-        .toList();
-  }
-
-  /** Returns a query without one of its matchers. */
-  static String without(Matcher matcher, String query) {
-    String before = query.substring(0, matcher.start()).stripTrailing();
-    String behind = query.substring(matcher.end()).stripLeading();
-    return behind.startsWith(",")
-        ? before + behind.substring(1)
-        : before.replaceFirst(",$", "") + behind;
   }
 }

@@ -3,11 +3,11 @@ package dev.panopticon.rules.trial;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.traffic.Window;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.rules.internal.probe.NearMisses;
-import dev.panopticon.rules.internal.promql.Queries;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -49,7 +49,7 @@ final class MisspeltCounters {
         List.of(Window.MEDIUM.name(Window.REQUESTS), Window.MEDIUM.name(Window.FAILED));
     return check.question().inputs().stream()
         .filter(input -> counts.contains(input.name()))
-        .map(input -> Queries.selectors(input.alternatives().get(0).text()))
+        .map(input -> QueryFacts.of(input.alternatives().get(0).text()).selectors())
         .filter(all -> all.size() == 1)
         .flatMap(List::stream);
   }

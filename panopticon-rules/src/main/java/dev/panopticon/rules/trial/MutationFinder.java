@@ -1,6 +1,7 @@
 package dev.panopticon.rules.trial;
 
-import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.internal.promql.Matcher;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Rung;
@@ -312,12 +313,13 @@ final class MutationFinder {
   private void query(List<String> keys, Node node, String others) {
     if (node instanceof Scalar text) {
       for (Matcher matcher : droppedMatchers.of(text.text())) {
-        String written = text.text().substring(matcher.start(), matcher.end());
+        ParsedQuery query = ParsedQuery.parse(text.text());
+        String written = query.text(matcher);
         if (!others.contains(written)) {
           found.add(
               new Mutation(
                   keys,
-                  DroppedMatchers.without(matcher, text.text()),
+                  query.without(matcher::equals),
                   text.place(matcher.start(), written.length()),
                   written,
                   "any " + matcher.label()));

@@ -7,8 +7,7 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Discovery;
-import dev.panopticon.core.internal.promql.PromqlExpression;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.sample.Answer;
@@ -145,11 +144,7 @@ final class PackChanges {
   /** Returns whether a pack used to select samples of this metric, and if so takes note of it. */
   boolean noteMetric(String metric, Scalar key) {
     Predicate<String> selects =
-        query ->
-            query.equals(metric)
-                || ReadMetrics.leading(metric, query)
-                    .flatMap(PromqlExpression.Selector::braces)
-                    .isPresent();
+        query -> query.equals(metric) || QueryFacts.of(query).startsWithBraces(metric);
     return note(
         one ->
             one.released().queries().stream().anyMatch(selects)

@@ -3,9 +3,11 @@ package dev.panopticon.rules.trial;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlExpression.Call;
 import dev.panopticon.core.internal.promql.PromqlExpression.Grouping;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.traffic.CounterQueries;
 import dev.panopticon.core.internal.traffic.FailedSeries;
 import dev.panopticon.core.internal.traffic.FailureGuard;
@@ -104,7 +106,7 @@ record RequestQueries(
   }
 
   private static List<PromqlExpression> parts(Query query) {
-    return Queries.parse(query.text()).map(PromqlExpression::all).orElse(List.of());
+    return QueryFacts.of(query.text()).tree().map(PromqlExpression::all).orElse(List.of());
   }
 
   /**
@@ -123,7 +125,7 @@ record RequestQueries(
           && COMPUTED.contains(call.name())
           && call.grouping().stream().allMatch(grouping -> grouping.keyword().equals("by"))
           && parts.get(1) instanceof PromqlExpression.Selector selector) {
-        Query selected = Query.of(query.text().substring(selector.start(), selector.end()));
+        Query selected = Query.of(ParsedQuery.parse(query.text()).text(selector));
         return new Targets(query, Optional.of(selected), Optional.of(call));
       }
       return new Targets(query, Queries.plain(query).map(plain -> query), Optional.empty());

@@ -3,6 +3,7 @@ package dev.panopticon.rules.trial;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.traffic.FailureRule;
 import dev.panopticon.core.internal.traffic.LatencyRule;
 import dev.panopticon.core.sample.Labels;
@@ -10,7 +11,6 @@ import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.core.sample.SampleTextException;
 import dev.panopticon.rules.internal.probe.NearMisses;
-import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.problem.Code;
@@ -183,7 +183,7 @@ record TrafficReader(Cluster cluster, List<Sample> samples, Problems problems) {
   private boolean isOfCounter(String label, List<RequestQueries> checks) {
     Set<String> metrics =
         checks.stream()
-            .flatMap(check -> Queries.selectors(check.counter()).stream())
+            .flatMap(check -> QueryFacts.of(check.counter()).selectors().stream())
             .flatMap(selector -> selector.name().stream())
             .collect(Collectors.toSet());
     return samples.stream()
@@ -193,11 +193,10 @@ record TrafficReader(Cluster cluster, List<Sample> samples, Problems problems) {
 
   private static boolean leavesOut(RequestQueries check, String label, String value) {
     List<Labels> series = List.of(Labels.none().with(label, value));
-    return Queries.selectors(check.counter()).stream()
+    return QueryFacts.of(check.counter()).selectors().stream()
         .allMatch(
             selector ->
-                NearMisses.unmet(selector, series)
-                    .anyMatch(one -> one.unquotedLabel().equals(label)));
+                NearMisses.unmet(selector, series).anyMatch(one -> one.label().equals(label)));
   }
 
   /**

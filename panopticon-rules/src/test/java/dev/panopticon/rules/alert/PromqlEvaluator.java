@@ -1,15 +1,15 @@
 package dev.panopticon.rules.alert;
 
+import dev.panopticon.core.internal.promql.Matcher;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlExpression.Binary;
 import dev.panopticon.core.internal.promql.PromqlExpression.Call;
 import dev.panopticon.core.internal.promql.PromqlExpression.Grouping;
-import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
 import dev.panopticon.core.internal.promql.PromqlExpression.NumberLiteral;
 import dev.panopticon.core.internal.promql.PromqlExpression.Parentheses;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
 import dev.panopticon.core.internal.promql.PromqlExpression.Signed;
-import dev.panopticon.core.internal.promql.PromqlParser;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleText;
@@ -48,7 +48,7 @@ final class PromqlEvaluator {
     PromqlEvaluator evaluator = new PromqlEvaluator(query, samples);
     List<Sample> answer = new ArrayList<>();
     evaluator
-        .eval(PromqlParser.parse(query))
+        .eval(ParsedQuery.parse(query).root())
         .values()
         .forEach((labels, value) -> answer.add(Sample.of(labels, value)));
     return answer;
@@ -95,11 +95,11 @@ final class PromqlEvaluator {
 
   private static boolean matches(Matcher matcher, Labels labels) {
     String value = labels.value(matcher.label());
-    String wanted = matcher.value().substring(1, matcher.value().length() - 1);
+    String wanted = matcher.value();
     return switch (matcher.operator()) {
-      case "=" -> value.equals(wanted);
-      case "!=" -> !value.equals(wanted);
-      case "=~" -> value.matches(wanted);
+      case EQUAL -> value.equals(wanted);
+      case NOT_EQUAL -> !value.equals(wanted);
+      case MATCHES -> value.matches(wanted);
       default -> !value.matches(wanted);
     };
   }

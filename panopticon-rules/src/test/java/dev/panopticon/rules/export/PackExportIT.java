@@ -3,8 +3,8 @@ package dev.panopticon.rules.export;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlExpression;
-import dev.panopticon.core.internal.promql.PromqlParser;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
@@ -243,7 +243,8 @@ class PackExportIT {
   private static Map<Query, String> standIns(Cluster cluster) {
     Map<Query, String> standIns = new LinkedHashMap<>();
     cluster.queries().stream()
-        .filter(query -> !(PromqlParser.parse(query.text()) instanceof PromqlExpression.Selector))
+        .filter(
+            query -> !(ParsedQuery.parse(query.text()).root() instanceof PromqlExpression.Selector))
         .sorted((one, other) -> other.text().length() - one.text().length())
         .forEach(query -> standIns.put(query, "answer_" + standIns.size()));
     return standIns;

@@ -9,6 +9,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethod;
@@ -52,7 +53,42 @@ public final class HouseRules {
         packagesHaveNoCycles(),
         nothingHasSetters(),
         publicNamesAreUnique(),
+        queriesAreReadInOnePlace(),
         samplesUseTheApi());
+  }
+
+  /**
+   * Only the package of the parser calls it, or reads positions in a query. All other classes ask
+   * {@code QueryFacts}, and change a query through {@code ParsedQuery}.
+   */
+  public static ArchRule queriesAreReadInOnePlace() {
+    String promql = "dev.panopticon.core.internal.promql";
+    List<String> exempt =
+        List.of(
+            // These tell users where in a query or a template their mistake is.
+            "Selector",
+            "PromqlMistake",
+            "PromqlHint",
+            "DottedNameHint",
+            "DurationHint",
+            "MutationFinder",
+            // These rewrite the tokens of a query in any dialect.
+            "QueryText",
+            "HostGroupings");
+    return noClasses()
+        .that()
+        .resideOutsideOfPackage(promql)
+        .and()
+        .haveNameNotMatching(".*\\.(%s)(\\$.*)?".formatted(String.join("|", exempt)))
+        .should()
+        .accessTargetWhere(
+            DescribedPredicate.describe(
+                "the parser, the lexer or a position in a query",
+                access ->
+                    access.getTargetOwner().getPackageName().equals(promql)
+                        && (access.getTargetOwner().getName().matches(".*\\.Promql(Parser|Lexer).*")
+                            || access.getName().matches("start|end|valueStart"))))
+        .allowEmptyShould(true);
   }
 
   /** The samples get causes, nodes and changes as any application would. */

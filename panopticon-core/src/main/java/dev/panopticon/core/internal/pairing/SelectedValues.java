@@ -1,8 +1,9 @@
 package dev.panopticon.core.internal.pairing;
 
+import dev.panopticon.core.internal.promql.Matcher;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlException;
 import dev.panopticon.core.internal.promql.PromqlExpression;
-import dev.panopticon.core.internal.promql.PromqlParser;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
@@ -11,7 +12,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** The label values that the matchers of one named query allow. Not thread-safe. */
 final class SelectedValues {
@@ -40,12 +40,8 @@ final class SelectedValues {
     List<Selector> parsed = new ArrayList<>();
     try {
       for (Query query : alternatives) {
-        for (PromqlExpression.Selector selector : PromqlParser.parse(query.text()).selectors()) {
-          String matchers =
-              selector.matchers().stream()
-                  .filter(one -> !one.isMetricName() && one.unquotedLabel().equals(label))
-                  .map(PromqlExpression.Matcher::text)
-                  .collect(Collectors.joining(","));
+        for (PromqlExpression.Selector selector : ParsedQuery.parse(query.text()).selectors()) {
+          String matchers = Matcher.join(selector.matchers(label));
           if (!matchers.isEmpty()) {
             parsed.add(Selector.parse(METRIC + "{" + matchers + "}"));
           }

@@ -1,7 +1,7 @@
 package dev.panopticon.core.internal.plan;
 
 import dev.panopticon.core.check.Check;
-import dev.panopticon.core.internal.promql.RangeDurations;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.traffic.RequestDefinition;
 import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Query;
@@ -72,8 +72,8 @@ public final class PlannedQueries extends AbstractCollection<Query> {
   }
 
   private static boolean readsOnlyThePast(Query query) {
-    return RangeDurations.hasLongRange(query.text())
-        && RangeDurations.endsBefore(Age.LATEST.limit(), query.text());
+    return QueryFacts.of(query.text()).hasLongRange()
+        && QueryFacts.of(query.text()).endsBefore(Age.LATEST.limit());
   }
 
   /** Returns how old the answer to a query may be when its check needs it. */

@@ -1,7 +1,6 @@
 package dev.panopticon.core.internal.plan;
 
-import dev.panopticon.core.internal.promql.ExcusedTargets;
-import dev.panopticon.core.internal.promql.RangeDurations;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.traffic.Need;
 import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Answer;
@@ -70,7 +69,7 @@ public final class QueryPlan {
     if (age != Age.NOW) {
       return Stage.PAST;
     }
-    return RangeDurations.hasLongRange(ExcusedTargets.withoutFilter(query.text()))
+    return QueryFacts.of(query.text()).withoutExcuseOfDown().hasLongRange()
         ? Stage.EXPENSIVE
         : Stage.PRESENT;
   }

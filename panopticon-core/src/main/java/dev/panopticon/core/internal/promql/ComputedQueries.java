@@ -12,8 +12,8 @@ public final class ComputedQueries {
    * the error.
    */
   public static String reason(String query, IllegalArgumentException error) {
-    return PromqlParser.tryParse(query)
-            .map(PromqlExpression.Selector.class::isInstance)
+    return ParsedQuery.tryParse(query)
+            .map(parsed -> parsed.root() instanceof PromqlExpression.Selector)
             .orElse(true)
         ? String.valueOf(error.getMessage())
         : REASON;

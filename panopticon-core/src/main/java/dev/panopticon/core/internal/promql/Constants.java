@@ -13,16 +13,19 @@ import java.util.List;
 import java.util.OptionalDouble;
 
 /** Computes arithmetic on literal numbers, such as {@code 2 * 1_024} or {@code 5m + 30s}. */
-public final class Constants {
+final class Constants {
   private Constants() {}
 
   /** Returns the value of a part of a query, or empty if it is not constant. */
-  public static OptionalDouble value(PromqlExpression part, String query) {
+  static OptionalDouble value(PromqlExpression part) {
+    if (part instanceof NumberLiteral number) {
+      return OptionalDouble.of(number.value());
+    }
     List<PromqlExpression> parts = part.all();
     Deque<Double> values = new ArrayDeque<>();
     // Backwards, so that operands come before their operator. The tree of a long sum is deep.
     for (int i = parts.size() - 1; i >= 0; i--) {
-      OptionalDouble value = valueFromOperands(parts.get(i), values, query);
+      OptionalDouble value = valueFromOperands(parts.get(i), values);
       if (value.isEmpty()) {
         return value;
       }
@@ -31,10 +34,9 @@ public final class Constants {
     return OptionalDouble.of(values.pop());
   }
 
-  private static OptionalDouble valueFromOperands(
-      PromqlExpression part, Deque<Double> operands, String query) {
-    if (part instanceof NumberLiteral) {
-      return literal(query.substring(part.start(), part.end()).replace("_", ""));
+  private static OptionalDouble valueFromOperands(PromqlExpression part, Deque<Double> operands) {
+    if (part instanceof NumberLiteral number) {
+      return OptionalDouble.of(number.value());
     }
     if (part instanceof Parentheses) {
       return OptionalDouble.of(operands.pop());
@@ -64,16 +66,21 @@ public final class Constants {
     };
   }
 
-  /** As in Prometheus, a whole number with a leading zero is octal. */
-  private static OptionalDouble literal(String text) {
-    if (text.matches("0[xX][0-9a-fA-F]{1,15}|0[0-7]{1,20}")) {
-      return OptionalDouble.of(Long.decode(text).doubleValue());
+  /**
+   * Returns the value of a number, or the seconds of a duration. As in Prometheus, a whole number
+   * with a leading zero is octal. A literal that Prometheus rejects, such as {@code 1s1h}, is NaN.
+   */
+  static double literal(String written) {
+    String text = written.replace("_", "");
+    if (text.length() > 1
+        && text.charAt(0) == '0'
+        && text.charAt(1) != '.'
+        && text.matches("0[xX][0-9a-fA-F]{1,15}|0[0-7]{1,20}")) {
+      return Long.decode(text).doubleValue();
     }
     Double number = Numbers.parse(text);
     return number != null
-        ? OptionalDouble.of(number)
-        : Durations.parse(text)
-            .map(duration -> OptionalDouble.of(duration.toMillis() / 1000.0))
-            .orElse(OptionalDouble.empty());
+        ? number
+        : Durations.parse(text).map(duration -> duration.toMillis() / 1000.0).orElse(Double.NaN);
   }
 }

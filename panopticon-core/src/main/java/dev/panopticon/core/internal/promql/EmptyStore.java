@@ -25,27 +25,24 @@ public final class EmptyStore {
   private EmptyStore() {}
 
   /** Returns a test for the values that the query may return although it finds no series. */
-  public static DoublePredicate mayReturn(String query) {
+  static DoublePredicate mayReturn(PromqlExpression query) {
     IdentityHashMap<PromqlExpression, Set<Double>> known = new IdentityHashMap<>();
-    List<PromqlExpression> parts =
-        PromqlParser.tryParse(query).map(PromqlExpression::all).orElse(List.of());
+    List<PromqlExpression> parts = query.all();
     // Operands come first, without recursion, because the tree of a long sum is deep.
     for (int i = parts.size() - 1; i >= 0; i--) {
       PromqlExpression part = parts.get(i);
-      known.put(part, values(part, part.operands().stream().map(known::get).toList(), query));
+      known.put(part, values(part, part.operands().stream().map(known::get).toList()));
     }
-    Set<Double> values = parts.isEmpty() ? Set.of() : known.getOrDefault(parts.get(0), ANY);
+    Set<Double> values = known.getOrDefault(query, ANY);
     return value -> values.containsAll(ANY) || values.contains(value);
   }
 
-  private static Set<Double> values(
-      PromqlExpression part, List<Set<Double>> operands, String query) {
+  private static Set<Double> values(PromqlExpression part, List<Set<Double>> operands) {
     if (part instanceof PromqlExpression.Selector) {
       return Set.of();
     }
-    if (part instanceof PromqlExpression.NumberLiteral) {
-      String text = query.substring(part.start(), part.end());
-      return text.matches("0|[1-9][0-9]*") ? Set.of(Double.valueOf(text)) : ANY;
+    if (part instanceof PromqlExpression.NumberLiteral number) {
+      return Set.of(number.value());
     }
     if (part instanceof PromqlExpression.Parentheses) {
       return operands.get(0);

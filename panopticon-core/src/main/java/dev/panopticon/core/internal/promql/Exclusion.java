@@ -42,7 +42,7 @@ public record Exclusion(
 
   /** Returns a query that does not select these series. */
   public String addTo(String query) {
-    return MatcherInserter.insert(matchers(), query);
+    return ParsedQuery.addMatchers(matchers(), query);
   }
 
   /** Reverses {@link #addTo}. */
@@ -50,8 +50,18 @@ public record Exclusion(
     if (values.isEmpty()) {
       return query;
     }
-    String added = matchers();
-    return query.replace("," + added, "").replace(added + ",", "").replace(added, "");
+    return QueryFacts.of(query)
+        .parsed()
+        .map(parsed -> parsed.without(this::hasAdded))
+        .orElse(query);
+  }
+
+  private boolean hasAdded(Matcher matcher) {
+    return matcher.operator() == Matcher.Operator.NOT_MATCHES
+        && values.stream()
+            .anyMatch(
+                one ->
+                    one.label().equals(matcher.label()) && one.pattern().equals(matcher.value()));
   }
 
   private String matchers() {

@@ -1,23 +1,17 @@
 package dev.panopticon.core.internal.promql;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 
-/**
- * A part of a PromQL query. It spans the characters of the query from {@link #start()} up to {@link
- * #end()}. Immutable.
- */
-public sealed interface PromqlExpression {
-  /** Returns the index of its first character. */
-  int start();
-
-  /** Returns the index after its last character. */
-  int end();
+/** A node in the tree of a PromQL query, with its values decoded. Immutable. */
+public sealed interface PromqlExpression extends Span {
 
   /** Returns the expressions that it consists of, in the order of the text. */
   default List<PromqlExpression> operands() {
@@ -32,6 +26,25 @@ public sealed interface PromqlExpression {
   /** Returns the selectors in this expression, in the order of the text. */
   default List<Selector> selectors() {
     return all().stream().filter(Selector.class::isInstance).map(Selector.class::cast).toList();
+  }
+
+  /** Returns this expression without the parentheses around it. */
+  default PromqlExpression bare() {
+    PromqlExpression inner = this;
+    while (inner instanceof Parentheses parentheses) {
+      inner = parentheses.operand();
+    }
+    return inner;
+  }
+
+  /** Returns the value of arithmetic on literal numbers, or empty if this is not constant. */
+  default OptionalDouble constant() {
+    return Constants.value(this);
+  }
+
+  /** Returns whether this expression has a part of some kind. */
+  default boolean has(Class<? extends PromqlExpression> kind) {
+    return all().stream().anyMatch(kind::isInstance);
   }
 
   /** Returns whether this expression has one of these functions, aggregations or operators. */
@@ -53,6 +66,32 @@ public sealed interface PromqlExpression {
   /** Returns whether the result is an instant vector, rather than a scalar, a string or a range. */
   default boolean isVector() {
     return walk(/* isIntoArguments= */ false).stream().anyMatch(PromqlExpression::isSourceOfVector);
+  }
+
+  /**
+   * Returns whether the only sample has no labels by design, as in {@code hour()} or {@code
+   * count(up)}. Such a value applies to every voter. {@code sum by (instance) (ready)} is no total:
+   * if the series have no {@code instance} label, its result would be mistaken for the value of
+   * each voter.
+   */
+  default boolean isTotal() {
+    Deque<PromqlExpression> open = new ArrayDeque<>(List.of(this));
+    while (!open.isEmpty()) {
+      PromqlExpression next = open.pop();
+      if (next instanceof Selector) {
+        return false;
+      } else if (next instanceof Call call
+          && (call.isAggregation() || call.name().equals("scalar"))) {
+        if (call.grouping().isPresent()) {
+          return false;
+        }
+      } else if (next instanceof Binary set && Precedence.of(set.operator()) == Precedence.AND) {
+        open.push(set.left());
+      } else {
+        next.operands().forEach(open::push);
+      }
+    }
+    return true;
   }
 
   private static boolean isSourceOfVector(PromqlExpression part) {
@@ -83,10 +122,10 @@ public sealed interface PromqlExpression {
   }
 
   /** A number, or a duration that stands for its seconds. */
-  record NumberLiteral(int start, int end) implements PromqlExpression {}
+  record NumberLiteral(int start, int end, double value) implements PromqlExpression {}
 
-  /** A string in quotes. */
-  record Text(int start, int end) implements PromqlExpression {}
+  /** A string, without its quotes and with escapes decoded. */
+  record Text(int start, int end, String value) implements PromqlExpression {}
 
   /**
    * A selector of series: {@code up}, {@code up{job="a"}} or <code>{job="a"}</code>.
@@ -98,25 +137,28 @@ public sealed interface PromqlExpression {
       implements PromqlExpression {
     /**
      * Returns the name of the metric in any notation: {@code up}, <code>{"up"}</code> or <code>
-     * {__name__="up"}</code>. Returns empty if the selector fixes no valid name.
+     * {__name__="up"}</code>. Returns empty if the selector fixes no name.
      */
     public Optional<String> name() {
       if (metric.isPresent()) {
         return metric;
       }
-      try {
-        for (Matcher matcher : matchers()) {
-          if (matcher.isMetricName()) {
-            return Optional.of(matcher.unquotedLabel());
-          }
-          if (matcher.operator().equals("=") && matcher.unquotedLabel().equals("__name__")) {
-            return Optional.of(matcher.unquotedValue());
-          }
-        }
-        return Optional.empty();
-      } catch (PromqlException invalidEscape) {
-        return Optional.empty();
-      }
+      return matchers().stream()
+          .filter(one -> one.fixes(Matcher.NAME))
+          .map(Matcher::value)
+          .findFirst();
+    }
+
+    /** Returns the name of its metric, or else its patterns for names. */
+    public List<String> names() {
+      return name()
+          .map(List::of)
+          .orElseGet(
+              () ->
+                  matchers().stream()
+                      .filter(one -> one.selectsBy(Matcher.NAME))
+                      .map(Matcher::value)
+                      .toList());
     }
 
     /** Returns whether it selects this metric, in any notation. */
@@ -124,23 +166,29 @@ public sealed interface PromqlExpression {
       return name().filter(wanted::equals).isPresent();
     }
 
-    /** Returns its matchers as PromQL without spaces, except those that name the metric. */
-    public List<String> labelMatchers() {
-      return matchers().stream()
-          .filter(one -> !one.isMetricName() && !one.selectsBy("__name__"))
-          .map(Matcher::text)
-          .toList();
+    /** Returns its matchers, except those on the name of the metric. */
+    public List<Matcher> labelMatchers() {
+      return matchers().stream().filter(one -> !one.label().equals(Matcher.NAME)).toList();
     }
 
-    /**
-     * Returns a selector for the series of another metric with the same labels. It keeps the
-     * spelling of its query, because recordings hold answers by their text.
-     */
-    public String withName(String other, String query) {
-      return other
-          + metric
-              .map(own -> query.substring(start + own.length(), end))
-              .orElseGet(() -> "{" + String.join(",", labelMatchers()) + "}");
+    /** Returns its matchers that select jobs, with {@code =} or {@code =~}. */
+    public List<Matcher> jobs() {
+      return matchers().stream().filter(one -> one.selectsBy(Matcher.JOB)).toList();
+    }
+
+    /** Returns its matchers as PromQL, in {@linkplain Matcher#normalized one spelling}. */
+    public List<String> normalizedMatchers() {
+      return matchers().stream().map(Matcher::normalized).toList();
+    }
+
+    /** Returns whether it has this matcher, in any spelling. */
+    public boolean has(Matcher matcher) {
+      return matchers().stream().anyMatch(matcher::meansSame);
+    }
+
+    /** Returns its matchers on a label. */
+    public List<Matcher> matchers(String label) {
+      return matchers().stream().filter(one -> one.label().equals(label)).toList();
     }
 
     /** Returns the matchers in the braces, or an empty list if there are no braces. */
@@ -163,59 +211,27 @@ public sealed interface PromqlExpression {
   }
 
   /**
-   * A matcher in a selector.
+   * A length of time in a range or an offset.
    *
-   * @param label the label name as it is written, or the metric name with its quotes
-   * @param operator one of {@code = != =~ !~}; empty for a metric name
-   * @param value the value with its quotes; empty for a metric name
+   * @param value empty if it is not constant, as in {@code step()}, or too long for Prometheus
+   * @param isComputed whether it is more than a literal with a sign, as {@code 5m * 2} is
    */
-  record Matcher(int start, int end, String label, String operator, String value) {
-    /** Returns whether this is a quoted metric name, as in <code>{"my.metric"}</code>. */
-    public boolean isMetricName() {
-      return operator.isEmpty();
-    }
-
-    /**
-     * Returns the label name or the metric name, without quotes and with escapes decoded.
-     *
-     * @throws PromqlException if an escape is invalid
-     */
-    public String unquotedLabel() {
-      return PromqlLexer.unquote(label, start);
-    }
-
-    /**
-     * Returns the value without quotes and with escapes decoded.
-     *
-     * @throws PromqlException if an escape is invalid
-     */
-    public String unquotedValue() {
-      return PromqlLexer.unquote(value, valueStart());
-    }
-
-    /** Returns whether it requires values of this label, with {@code =} or {@code =~}. */
-    public boolean selectsBy(String name) {
-      return operator.startsWith("=") && label.indexOf('\\') < 0 && unquotedLabel().equals(name);
-    }
-
-    /** Returns the matcher as PromQL without spaces. */
-    public String text() {
-      return label + operator + value;
-    }
-
-    /** Returns the index of the opening quote of the value. */
-    public int valueStart() {
-      return end - value.length();
-    }
-  }
+  record Length(Optional<Duration> value, boolean isComputed) {}
 
   /**
    * A range of samples: {@code up[5m]}, or a subquery such as {@code (up == 1)[30m:1m]}.
    *
    * @param operand what the range is taken of
    * @param isSubquery whether the range has a colon
+   * @param step the resolution of a subquery, if it is written
    */
-  record Range(int start, int end, PromqlExpression operand, boolean isSubquery)
+  record Range(
+      int start,
+      int end,
+      PromqlExpression operand,
+      Length length,
+      boolean isSubquery,
+      Optional<Length> step)
       implements PromqlExpression {
     @Override
     public List<PromqlExpression> operands() {
@@ -226,10 +242,28 @@ public sealed interface PromqlExpression {
   /**
    * An expression with a modifier: {@code up offset 5m}, {@code up @ end()}, {@code up smoothed}.
    */
-  record Shifted(int start, int end, PromqlExpression operand) implements PromqlExpression {
+  record Shifted(int start, int end, PromqlExpression operand, Modifier modifier)
+      implements PromqlExpression {
     @Override
     public List<PromqlExpression> operands() {
       return List.of(operand);
+    }
+  }
+
+  /** What may follow a selector or a range. */
+  sealed interface Modifier {
+    /** An {@code offset}, which is negative if it looks ahead. */
+    record Offset(Length length) implements Modifier {}
+
+    /** An {@code @} with a time. */
+    record At(double epochSeconds) implements Modifier {}
+
+    /** The modifiers without a value: {@code @ start()}, {@code @ end()} and two keywords. */
+    enum Keyword implements Modifier {
+      START,
+      END,
+      ANCHORED,
+      SMOOTHED
     }
   }
 
@@ -293,12 +327,14 @@ public sealed interface PromqlExpression {
    * @param isBool whether {@code bool} follows the operator
    * @param matching how series are matched: {@code on} or {@code ignoring}, then {@code group_left}
    *     or {@code group_right}
+   * @param hasFill whether it has {@code fill}, {@code fill_left} or {@code fill_right}
    */
   record Binary(
       PromqlExpression left,
       String operator,
       boolean isBool,
       List<Grouping> matching,
+      boolean hasFill,
       PromqlExpression right)
       implements PromqlExpression {
     /** Copies the matching. */

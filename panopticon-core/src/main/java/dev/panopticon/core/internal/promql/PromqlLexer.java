@@ -29,7 +29,13 @@ public final class PromqlLexer {
   }
 
   /** A token as it is written in the query, and the index of its first character. */
-  public record Token(Kind kind, String text, int start) {
+  public record Token(Kind kind, String text, int start) implements Span {
+
+    /** Returns a string without its quotes and with its valid escapes decoded, or else the text. */
+    public String value() {
+      return kind == Kind.STRING ? unquote(text, start, /* isStrict= */ false) : text;
+    }
+
     /** Returns whether this is the given operator or bracket. */
     public boolean is(String symbol) {
       return kind == Kind.SYMBOL && text.equals(symbol);
@@ -45,7 +51,7 @@ public final class PromqlLexer {
       return is("=") || is("!=") || is("=~") || is("!~");
     }
 
-    /** Returns the index after the last character. */
+    @Override
     public int end() {
       return start + text.length();
     }
@@ -252,9 +258,9 @@ public final class PromqlLexer {
    * strings in backquotes have none. A word is returned unchanged.
    *
    * @param start the index of the token in its query, for error messages
-   * @throws PromqlException if an escape is invalid
+   * @param isStrict whether to throw for an invalid escape, instead of keeping it as it is
    */
-  static String unquote(String token, int start) {
+  static String unquote(String token, int start, boolean isStrict) {
     if (token.isEmpty() || !isQuote(token.charAt(0))) {
       return token;
     }
@@ -265,9 +271,16 @@ public final class PromqlLexer {
     int at = 1;
     while (at < token.length() - 1) {
       char c = token.charAt(at++);
-      if (c == '\\' && token.charAt(0) != '`') {
+      if (c != '\\' || token.charAt(0) == '`') {
+        value.append(c);
+        continue;
+      }
+      try {
         at = appendEscape(token, at, start, value);
-      } else {
+      } catch (PromqlException invalid) {
+        if (isStrict) {
+          throw invalid;
+        }
         value.append(c);
       }
     }

@@ -4,7 +4,9 @@ import dev.panopticon.core.internal.promql.PromqlExpression.Binary;
 import dev.panopticon.core.internal.promql.PromqlExpression.Braces;
 import dev.panopticon.core.internal.promql.PromqlExpression.Call;
 import dev.panopticon.core.internal.promql.PromqlExpression.Grouping;
-import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.internal.promql.PromqlExpression.Length;
+import dev.panopticon.core.internal.promql.PromqlExpression.Modifier;
+import dev.panopticon.core.internal.promql.PromqlExpression.NumberLiteral;
 import dev.panopticon.core.internal.promql.PromqlExpression.Parentheses;
 import dev.panopticon.core.internal.promql.PromqlExpression.Range;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
@@ -14,10 +16,12 @@ import dev.panopticon.core.internal.promql.PromqlExpression.Text;
 import dev.panopticon.core.internal.promql.PromqlLexer.Kind;
 import dev.panopticon.core.internal.promql.PromqlLexer.Mode;
 import dev.panopticon.core.internal.promql.PromqlLexer.Token;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PromqlParser {
   static final int MAX_DEPTH = 250;
+
+  /** Prometheus counts durations in nanoseconds, in 64 bits. */
+  private static final double MAX_SECONDS = Long.MAX_VALUE / 1e9;
 
   /** The keywords that cannot be used as a metric name outside of braces. */
   private static final Set<String> RESERVED =
@@ -62,24 +69,13 @@ public final class PromqlParser {
    *
    * @throws PromqlException if it is not PromQL, or too deep
    */
-  public static PromqlExpression parse(String query) {
+  static PromqlExpression parse(String query) {
     PromqlParser parser = new PromqlParser(query, Mode.STRICT);
     PromqlExpression whole = parser.expression();
     if (parser.token.kind() != Kind.END) {
       throw parser.unexpected("an operator or the end");
     }
     return whole;
-  }
-
-  /**
-   * Parses a query that may be in the dialect of another engine. Returns empty if it is not PromQL.
-   */
-  public static Optional<PromqlExpression> tryParse(String query) {
-    try {
-      return Optional.of(parse(query));
-    } catch (PromqlException otherDialect) {
-      return Optional.empty();
-    }
   }
 
   /** Returns the selector that a query begins with. The rest may be in any dialect. */
@@ -139,9 +135,9 @@ public final class PromqlParser {
       String operator = take().text().toLowerCase(Locale.ROOT);
       boolean isBool = skipWord("bool");
       List<Grouping> matching = matching();
-      skipFills();
+      boolean hasFill = skipFills();
       PromqlExpression right = binary(next, /* isInclusive= */ next == Precedence.POWER);
-      left = new Binary(left, operator, isBool, matching, right);
+      left = new Binary(left, operator, isBool, matching, hasFill, right);
     }
   }
 
@@ -153,7 +149,8 @@ public final class PromqlParser {
   }
 
   /** Skips {@code fill (0)} and its variants. Without parentheses, these words are metric names. */
-  private void skipFills() {
+  private boolean skipFills() {
+    int before = end;
     while (isOneOf(FILLS) && peek().is("(")) {
       take();
       take();
@@ -164,6 +161,7 @@ public final class PromqlParser {
       take();
       expect(")");
     }
+    return end > before;
   }
 
   private List<Grouping> matching() {
@@ -190,7 +188,7 @@ public final class PromqlParser {
         throw unexpected("a label");
       }
       Token label = take();
-      labels.add(PromqlLexer.unquote(label.text(), label.start()));
+      labels.add(PromqlLexer.unquote(label.text(), label.start(), /* isStrict= */ true));
       separator(")");
     }
     expect(")");
@@ -215,84 +213,120 @@ public final class PromqlParser {
         throw unexpected("an operator or the end");
       }
       if (token.is("[")) {
-        boolean isSubquery = range();
-        whole = new Range(whole.start(), end, whole, isSubquery);
+        whole = range(whole);
       } else {
-        Token modifier = take();
-        if (modifier.is("@")) {
-          instant();
-        } else if (modifier.isWord("offset")) {
-          durationOperand(); // in "a offset 5m + 1", the sum is not part of the duration
-        }
-        whole = new Shifted(whole.start(), end, whole);
+        Modifier modifier = modifier();
+        whole = new Shifted(whole.start(), end, whole, modifier);
       }
     }
     return whole;
   }
 
-  private boolean range() {
+  private Modifier modifier() {
+    Token keyword = take();
+    if (keyword.is("@")) {
+      return instant();
+    }
+    // In "a offset 5m + 1", the sum is not part of the duration.
+    return keyword.isWord("offset")
+        ? new Modifier.Offset(length(durationOperand()))
+        : keyword(keyword);
+  }
+
+  private static Modifier keyword(Token word) {
+    return Modifier.Keyword.valueOf(word.text().toUpperCase(Locale.ROOT));
+  }
+
+  private Range range(PromqlExpression operand) {
     expect("[");
-    duration();
+    Length length = length(duration(Precedence.COMPARISON));
     boolean isSubquery = token.is(":");
+    Optional<Length> step = Optional.empty();
     if (isSubquery) {
       take();
       if (!token.is("]")) {
-        duration();
+        step = Optional.of(length(duration(Precedence.COMPARISON)));
       }
     }
     expect("]");
-    return isSubquery;
+    return new Range(operand.start(), end, operand, length, isSubquery, step);
   }
 
-  /** Reads a duration, which may be computed: {@code 5m * 2}. */
-  private void duration() {
+  static Length length(PromqlExpression written) {
+    OptionalDouble seconds = written.constant();
+    PromqlExpression unsigned = written instanceof Signed signed ? signed.operand() : written;
+    return new Length(
+        seconds.isPresent() && Math.abs(seconds.getAsDouble()) < MAX_SECONDS
+            ? Optional.of(Duration.ofMillis(Math.round(seconds.getAsDouble() * 1000)))
+            : Optional.empty(),
+        !(unsigned instanceof NumberLiteral));
+  }
+
+  /** Reads a duration such as {@code 5m * 2}, up to an operator that is no tighter than a limit. */
+  private PromqlExpression duration(Precedence limit) {
     descend();
-    durationOperand();
+    PromqlExpression left = durationOperand();
     while (token.kind() == Kind.SYMBOL
         && Precedence.of(token.text()) != Precedence.ATOM
-        && Precedence.of(token.text()).isTighterThan(Precedence.COMPARISON)) {
-      take();
-      durationOperand();
+        && Precedence.of(token.text()).isTighterThan(limit)) {
+      String operator = take().text();
+      PromqlExpression right =
+          duration(operator.equals("^") ? Precedence.PRODUCT : Precedence.of(operator));
+      left = new Binary(left, operator, false, List.of(), false, right);
     }
     depth--;
+    return left;
   }
 
-  private void durationOperand() {
+  private PromqlExpression durationOperand() {
+    int start = token.start();
+    boolean isNegative = false;
     while (token.is("-") || token.is("+")) {
-      take();
+      isNegative ^= take().is("-");
     }
+    PromqlExpression operand = unsignedDuration();
+    return isNegative ? new Signed(start, end, "-", operand) : operand;
+  }
+
+  private PromqlExpression unsignedDuration() {
+    Token first = token;
     if (isNumber()) {
+      return number(take());
+    }
+    if (first.is("(")) {
       take();
-    } else if (token.is("(")) {
-      take();
-      duration();
+      PromqlExpression inner = duration(Precedence.COMPARISON);
       expect(")");
-    } else if (isOneOf(DURATION_FUNCTIONS)) {
-      Token function = take();
-      expect("(");
-      if (!function.isWord("step") && !function.isWord("range")) {
-        duration();
-        expect(",");
-        duration();
-      }
-      expect(")");
-    } else {
+      return new Parentheses(first.start(), end, inner);
+    }
+    if (!isOneOf(DURATION_FUNCTIONS)) {
       throw unexpected("a duration such as 5m");
     }
+    String name = take().text().toLowerCase(Locale.ROOT);
+    List<PromqlExpression> arguments = new ArrayList<>();
+    expect("(");
+    if (!name.equals("step") && !name.equals("range")) {
+      arguments.add(duration(Precedence.COMPARISON));
+      expect(",");
+      arguments.add(duration(Precedence.COMPARISON));
+    }
+    expect(")");
+    return new Call(first.start(), end, name, Optional.empty(), arguments);
   }
 
-  private void instant() {
+  private Modifier instant() {
     if (token.isWord("start") || token.isWord("end")) {
-      take();
+      Modifier bound = keyword(take());
       expect("(");
       expect(")");
-      return;
+      return bound;
     }
+    int sign = token.is("-") ? -1 : 1;
     skipSign();
     if (!isNumber()) {
       throw unexpected("a time in seconds, start() or end()");
     }
-    take();
+    return new Modifier.At(sign * number(take()).value());
   }
 
   private void skipSign() {
@@ -301,17 +335,15 @@ public final class PromqlParser {
     }
   }
 
+  private static NumberLiteral number(Token literal) {
+    return new NumberLiteral(literal.start(), literal.end(), Constants.literal(literal.text()));
+  }
+
   private PromqlExpression primary() {
     Token first = token;
     return switch (first.kind()) {
-      case NUMBER, DURATION -> {
-        take();
-        yield new PromqlExpression.NumberLiteral(first.start(), end);
-      }
-      case STRING -> {
-        take();
-        yield new Text(first.start(), end);
-      }
+      case NUMBER, DURATION -> number(take());
+      case STRING -> new Text(first.start(), first.end(), take().value());
       case WORD -> named();
       case SYMBOL, PARAMETER, UNCLOSED, END -> {
         if (first.is("{")) {
@@ -335,7 +367,7 @@ public final class PromqlParser {
     }
     Token name = take();
     if (name.isWord("inf") || name.isWord("nan")) {
-      return new PromqlExpression.NumberLiteral(name.start(), end);
+      return number(name);
     }
     boolean isGrouped = isGrouping();
     if (!isGrouped && !token.is("(")) {
@@ -387,17 +419,16 @@ public final class PromqlParser {
     }
     Token label = take();
     if (label.kind() == Kind.STRING && (token.is(",") || token.is("}"))) {
-      return new Matcher(label.start(), end, label.text(), "", "");
+      return Matcher.ofQuotedName(label);
     }
     if (!token.isMatchOperator()) {
       throw unexpected("one of = != =~ !~");
     }
-    String operator = take().text();
+    Token operator = take();
     if (token.kind() != Kind.STRING) {
       throw unexpected("a quoted string");
     }
-    Token value = take();
-    return new Matcher(label.start(), end, label.text(), operator, value.text());
+    return Matcher.of(label, operator, take());
   }
 
   private Token take() {

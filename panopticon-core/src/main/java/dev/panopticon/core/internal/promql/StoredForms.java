@@ -1,7 +1,7 @@
 package dev.panopticon.core.internal.promql;
 
+import dev.panopticon.core.internal.promql.ParsedQuery.Edit;
 import dev.panopticon.core.internal.promql.PromqlExpression.Call;
-import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
 import dev.panopticon.core.internal.promql.PromqlExpression.Range;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
 import dev.panopticon.core.internal.promql.PromqlExpression.Shifted;
@@ -89,15 +89,10 @@ public final class StoredForms {
   /**
    * Returns a key that is equal only for queries with the same forms, such as those of two jobs.
    */
-  public static String key(String query) {
-    String shape = QueryShapes.of(query);
-    return shape.contains("_bucket")
-        ? shape
-            + ReadMetrics.matchers(query).stream()
-                .filter(one -> one.label().equals(BOUND))
-                .map(Matcher::value)
-                .toList()
-        : shape;
+  public static List<Object> key(String query) {
+    return readings(query).stream()
+        .<Object>map(one -> List.of(one.histogram(), one.part(), one.bound()))
+        .toList();
   }
 
   /** Returns the other forms of the histograms in a query; none if the query cannot be parsed. */
@@ -111,8 +106,7 @@ public final class StoredForms {
 
   /** Returns a query that also reads the chosen forms. The rest of its text stays as it is. */
   public static String extend(String query, Predicate<Form> isChosen) {
-    StringBuilder extended = new StringBuilder();
-    int copied = 0;
+    List<Edit> edits = new ArrayList<>();
     for (Reading reading : readings(query)) {
       String others =
           reading.alternatives().stream()
@@ -120,22 +114,23 @@ public final class StoredForms {
               .map(alternative -> reading.or() + alternative.expression())
               .collect(Collectors.joining());
       if (!others.isEmpty()) {
-        Call call = reading.call();
-        extended.append(query, copied, call.start()).append('(');
-        extended.append(query, call.start(), call.end()).append(others).append(')');
-        copied = call.end();
+        edits.add(
+            Edit.replace(
+                reading.call(), "(" + reading.query().text(reading.call()) + others + ")"));
       }
     }
-    return extended.append(query, copied, query.length()).toString();
+    return ParsedQuery.edit(query, edits);
   }
 
   private static List<Reading> readings(String query) {
-    if (!query.contains("_count") && !query.contains("_sum") && !query.contains("_bucket")) {
+    QueryFacts facts = QueryFacts.of(query);
+    if (facts.metrics().stream().noneMatch(CLASSIC.asMatchPredicate())) {
       return List.of();
     }
-    return PromqlParser.tryParse(query).stream()
-        .flatMap(whole -> whole.all().stream())
-        .flatMap(part -> Reading.of(query, part).stream())
+    return facts.parsed().stream()
+        .flatMap(
+            parsed ->
+                parsed.root().all().stream().flatMap(part -> Reading.of(parsed, part).stream()))
         .toList();
   }
 
@@ -148,8 +143,8 @@ public final class StoredForms {
    * @param part {@code count}, {@code sum} or {@code bucket}
    */
   private record Reading(
-      String query, Call call, Selector selector, String histogram, String part) {
-    static Optional<Reading> of(String query, PromqlExpression expression) {
+      ParsedQuery query, Call call, Selector selector, String histogram, String part) {
+    static Optional<Reading> of(ParsedQuery query, PromqlExpression expression) {
       if (!(expression instanceof Call call)
           || !FUNCTIONS.contains(call.name())
           || call.operands().size() != 1) {
@@ -239,14 +234,13 @@ public final class StoredForms {
 
     /** Returns the bound of {@code le="1"} or {@code le=~"1|1[.]0"}, if one bucket is selected. */
     private Optional<String> bound() {
-      List<Matcher> bounds =
-          selector.matchers().stream().filter(matcher -> matcher.label().equals(BOUND)).toList();
-      if (!isBucket() || bounds.size() != 1 || bounds.get(0).operator().startsWith("!")) {
+      List<Matcher> bounds = selector.matchers(BOUND);
+      if (!isBucket() || bounds.size() != 1 || bounds.get(0).isNegated()) {
         return Optional.empty();
       }
-      String value = bounds.get(0).value();
+
       List<String> spellings =
-          Stream.of(value.substring(1, value.length() - 1).split("\\|", -1))
+          Stream.of(bounds.get(0).value().split("\\|", -1))
               .map(one -> one.replace("[.]", ".").replace("\\", "").replaceAll("\\.0$", ""))
               .distinct()
               .toList();
@@ -260,18 +254,16 @@ public final class StoredForms {
       List<String> matchers = new ArrayList<>(isDotted ? List.of('"' + metric + '"') : List.of());
       for (Matcher matcher : selector.matchers()) {
         String dotted = isDotted ? DOTTED_LABELS.get(matcher.label()) : null;
-        String label = dotted == null ? matcher.label() : '"' + dotted + '"';
+        String label = dotted == null ? matcher.writtenLabel() : '"' + dotted + '"';
         if (metric.contains("_duration_milliseconds_")) {
-          label = EARLIER_LABELS.getOrDefault(label, label);
+          label = EARLIER_LABELS.getOrDefault(matcher.label(), label);
         }
-        if (keepsBound || !label.equals(BOUND)) {
-          matchers.add(label + matcher.operator() + matcher.value());
+        if (keepsBound || !matcher.label().equals(BOUND)) {
+          matchers.add(label + matcher.operator() + matcher.writtenValue());
         }
       }
-      return query.substring(call.start(), selector.start())
-          + (isDotted ? "" : metric)
-          + "{%s}".formatted(String.join(",", matchers))
-          + query.substring(selector.end(), call.end());
+      return query.with(
+          call, selector, (isDotted ? "" : metric) + "{" + String.join(",", matchers) + "}");
     }
   }
 }

@@ -1,9 +1,9 @@
 /**
- * The lexer and parser for PromQL, and a way to add label matchers to a query.
+ * Reads and changes PromQL.
  *
  * <p>Not part of the API: only this project's own modules use it. Start with {@link
- * dev.panopticon.core.internal.promql.PromqlParser} or {@link
- * dev.panopticon.core.internal.promql.MatcherInserter}.
+ * dev.panopticon.core.internal.promql.QueryFacts}, which tells what a query reads, or {@link
+ * dev.panopticon.core.internal.promql.ParsedQuery}, which changes its text.
  */
 @NullMarked
 package dev.panopticon.core.internal.promql;

@@ -1,17 +1,16 @@
 package dev.panopticon.core.internal.traffic;
 
-import dev.panopticon.core.internal.lazy.WeakCache;
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlException;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlExpression.Range;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
 import dev.panopticon.core.internal.promql.PromqlExpression.Shifted;
-import dev.panopticon.core.internal.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Names;
 import java.math.BigDecimal;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /**
  * A counter as its author writes it: a selector, or an expression over several, without a range.
@@ -19,8 +18,7 @@ import java.util.function.UnaryOperator;
  * @param text the PromQL
  */
 public record Counter(String text) {
-  /** Each window of each check of a service is written from the same counters. */
-  private static final WeakCache<Counter, List<Selector>> SELECTORS = new WeakCache<>();
+  private static final Pattern IN_MILLIS = Pattern.compile(".*_(milliseconds|ms)_(sum|count)");
 
   /**
    * Parses a counter.
@@ -30,7 +28,7 @@ public record Counter(String text) {
   public static Counter of(String text) {
     List<PromqlExpression> parts;
     try {
-      parts = PromqlParser.parse(text).all();
+      parts = ParsedQuery.parse(text).root().all();
     } catch (PromqlException unreadable) {
       throw new IllegalArgumentException("the counter cannot be read: " + unreadable.getMessage());
     }
@@ -45,7 +43,7 @@ public record Counter(String text) {
 
   /** Returns the series that also fit these matchers, such as {@code code=~"5.."}. */
   public Counter matching(String matchers) {
-    return of(MatcherInserter.insert(matchers, text));
+    return of(ParsedQuery.addMatchers(matchers, text));
   }
 
   /** Returns the series of both counters. A series that both have counts once. */
@@ -67,59 +65,61 @@ public record Counter(String text) {
 
   /** Returns the sum of observations in seconds, if this is a histogram or summary. */
   public Counter seconds() {
-    Counter sum = withSuffix("_sum");
+    ParsedQuery sum = withSuffix("_sum").parsed();
     return new Counter(
-        sum.eachSelector(
-            selector ->
-                selector.matches("(?s)[^{]*_(milliseconds|ms)_sum(\\W.*)?")
-                    ? "(" + selector + " / 1000)"
-                    : selector));
+        sum.withSelectors(
+            one -> isInMillis(one) ? "(" + sum.text(one) + " / 1000)" : sum.text(one)));
   }
 
   /** Returns the observations that took at most some seconds, if this is a histogram's count. */
   public Counter bucket(BigDecimal seconds) {
+    ParsedQuery count = parsed();
     return new Counter(
-        eachSelector(
+        count.withSelectors(
             selector -> {
-              boolean isInMillis = selector.matches("(?s)[^{]*_(milliseconds|ms)_count(\\W.*)?");
-              String bound = seconds.movePointRight(isInMillis ? 3 : 0).toPlainString();
+              String bound = seconds.movePointRight(isInMillis(selector) ? 3 : 0).toPlainString();
               String matcher = bound.contains(".") ? "le=\"%s\"" : "le=~\"%1$s|%1$s[.]0\"";
-              return MatcherInserter.insert(
-                  matcher.formatted(bound), selector.replaceFirst("_count\\b", "_bucket"));
+              String buckets =
+                  selector
+                      .name()
+                      .map(name -> count.renamed(selector, name.replaceFirst("_count$", "_bucket")))
+                      .orElse(count.text(selector));
+              return ParsedQuery.addMatchers(matcher.formatted(bound), buckets);
             }));
   }
 
   private Counter withSuffix(String suffix) {
+    ParsedQuery histogram = parsed();
     return new Counter(
-        eachSelector(
+        histogram.withSelectors(
             selector -> {
-              int end = Names.end(selector, 0, /* colons= */ true);
-              if (end == 0 || selector.substring(0, end).matches(".*_(sum|count|bucket)")) {
+              String name = selector.metric().orElse("");
+              if (name.isEmpty() || name.matches(".*_(sum|count|bucket)")) {
                 throw new IllegalArgumentException(
                     "write the name of the histogram without _sum, _count or _bucket, such as"
                         + " http_request_duration_seconds{job=\"shop\"}");
               }
-              return selector.substring(0, end) + suffix + selector.substring(end);
+              return histogram.renamed(selector, name + suffix);
             }));
   }
 
   /** Returns the expression with a function applied to a range of each selector. */
   public String apply(String function, String range) {
-    return eachSelector(selector -> function + "(" + selector + "[" + range + "])");
+    ParsedQuery counter = parsed();
+    return counter.withSelectors(one -> function + "(" + counter.text(one) + "[" + range + "])");
+  }
+
+  /** Each window of each check of a service is written from the same counters. */
+  ParsedQuery parsed() {
+    QueryFacts facts = QueryFacts.of(text);
+    return facts.derived(ParsedQuery.class, () -> ParsedQuery.parse(facts.text()));
   }
 
   List<Selector> selectors() {
-    return SELECTORS.get(this, key -> PromqlParser.parse(text).selectors());
+    return parsed().selectors();
   }
 
-  private String eachSelector(UnaryOperator<String> change) {
-    StringBuilder changed = new StringBuilder();
-    int copied = 0;
-    for (Selector selector : selectors()) {
-      changed.append(text, copied, selector.start());
-      changed.append(change.apply(text.substring(selector.start(), selector.end())));
-      copied = selector.end();
-    }
-    return changed.append(text, copied, text.length()).toString();
+  private static boolean isInMillis(Selector selector) {
+    return selector.name().filter(IN_MILLIS.asMatchPredicate()).isPresent();
   }
 }

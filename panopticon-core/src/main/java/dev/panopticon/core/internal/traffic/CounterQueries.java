@@ -43,10 +43,7 @@ public record CounterQueries(List<Counter> alternatives, List<String> labels, St
   /** Returns the selectors of all alternatives, joined with {@code or}. */
   public String selectors() {
     return alternatives.stream()
-        .flatMap(
-            one ->
-                one.selectors().stream()
-                    .map(part -> one.text().substring(part.start(), part.end())))
+        .flatMap(one -> one.parsed().selectorTexts().stream())
         .distinct()
         .collect(Collectors.joining(" or "));
   }

@@ -1,8 +1,8 @@
 package dev.panopticon.core.internal.traffic;
 
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.Matcher;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlException;
-import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.internal.text.Text;
@@ -48,7 +48,7 @@ public record FailedSeries(List<Selection> selections) {
      * Returns the selector for the series of the counter that have the labels which tell failures.
      */
     public String withItsLabels() {
-      return MatcherInserter.insert(
+      return ParsedQuery.addMatchers(
           needed().stream()
               .map(one -> Names.label(one.label()) + "!=\"\"")
               .collect(Collectors.joining(",")),
@@ -81,30 +81,24 @@ public record FailedSeries(List<Selection> selections) {
 
   private static Optional<Selection> selection(Counter requests, Selector failed) {
     for (Selector all : requests.selectors()) {
-      List<String> shared = texts(all);
-      if (!all.name().equals(failed.name()) || !texts(failed).containsAll(shared)) {
+
+      if (!all.name().equals(failed.name())
+          || !all.labelMatchers().stream().allMatch(failed::has)) {
         continue;
       }
       List<LabelCondition> conditions =
-          failed.matchers().stream()
-              .filter(one -> !shared.contains(one.text()))
+          failed.labelMatchers().stream()
+              .filter(one -> !all.has(one))
               .map(Matcher::label)
               .distinct()
-              .map(
-                  label ->
-                      failed.matchers().stream().filter(one -> one.label().equals(label)).toList())
+              .map(failed::matchers)
               .map(same -> LabelCondition.of(failed.name().orElse(""), same))
               .toList();
       if (!conditions.isEmpty()) {
-        return Optional.of(
-            new Selection(requests.text().substring(all.start(), all.end()), conditions));
+        return Optional.of(new Selection(requests.parsed().text(all), conditions));
       }
     }
     return Optional.empty();
-  }
-
-  private static List<String> texts(Selector selector) {
-    return selector.matchers().stream().map(Matcher::text).toList();
   }
 
   /** Returns the conditions of all selections. */
@@ -156,7 +150,7 @@ public record FailedSeries(List<Selection> selections) {
       }
       one.conditions().stream()
           .flatMap(condition -> condition.otherSpellings().stream())
-          .forEach(matchers -> misspelt.add(MatcherInserter.insert(matchers, one.counter())));
+          .forEach(matchers -> misspelt.add(ParsedQuery.addMatchers(matchers, one.counter())));
     }
     List<String> parts = new ArrayList<>();
     if (!unfit.isEmpty()) {
@@ -176,7 +170,7 @@ public record FailedSeries(List<Selection> selections) {
     String selector = counter;
     for (LabelCondition one : conditions) {
       selector =
-          MatcherInserter.insert(
+          ParsedQuery.addMatchers(
               Names.label(one.label()) + operator + Names.quoted(one.notation()), selector);
     }
     return selector;

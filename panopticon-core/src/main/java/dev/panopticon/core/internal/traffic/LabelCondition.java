@@ -2,7 +2,7 @@ package dev.panopticon.core.internal.traffic;
 
 import dev.panopticon.core.internal.lazy.Memoized;
 import dev.panopticon.core.internal.lazy.WeakCache;
-import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.internal.promql.Matcher;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Selector;
@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -55,9 +54,9 @@ public final class LabelCondition {
 
   private LabelCondition(String metric, List<Matcher> matchers) {
     this.metric = metric;
-    this.label = matchers.get(0).unquotedLabel();
+    this.label = matchers.get(0).label();
     this.matchers = List.copyOf(matchers);
-    this.selector = Selector.parse("m{" + text(matchers) + "}");
+    this.selector = Selector.parse("m{" + Matcher.join(matchers) + "}");
   }
 
   /**
@@ -66,15 +65,12 @@ public final class LabelCondition {
    * @throws IllegalArgumentException if only a server can evaluate one of the patterns
    */
   static LabelCondition of(String metric, List<Matcher> matchers) {
-    return KNOWN.get(List.of(metric, text(matchers)), key -> new LabelCondition(metric, matchers));
+    return KNOWN.get(
+        List.of(metric, Matcher.join(matchers)), key -> new LabelCondition(metric, matchers));
   }
 
   private static Stream<String> numbers(int first, int last) {
     return IntStream.rangeClosed(first, last).mapToObj(Integer::toString);
-  }
-
-  private static String text(List<Matcher> matchers) {
-    return matchers.stream().map(Matcher::text).collect(Collectors.joining(","));
   }
 
   /** Returns whether the name of a label suggests that requests that succeed lack it. */
@@ -127,7 +123,8 @@ public final class LabelCondition {
         && !matches("")
         && !matches(ANY_VALUE)
         && matchers.stream()
-            .noneMatch(one -> one.operator().equals("!=") && one.unquotedValue().isEmpty());
+            .noneMatch(
+                one -> one.operator() == Matcher.Operator.NOT_EQUAL && one.value().isEmpty());
   }
 
   /** Returns the values that count as failed if they are plain words, and otherwise none. */
@@ -139,9 +136,7 @@ public final class LabelCondition {
   }
 
   private Stream<String> wanted() {
-    return matchers.stream()
-        .filter(one -> one.operator().startsWith("="))
-        .map(Matcher::unquotedValue);
+    return matchers.stream().filter(one -> !one.isNegated()).map(Matcher::value);
   }
 
   /** Returns whether the condition is meant for status codes, but matches none. */
@@ -210,6 +205,6 @@ public final class LabelCondition {
   /** Returns the matchers as PromQL. */
   @Override
   public String toString() {
-    return text(matchers);
+    return Matcher.join(matchers);
   }
 }

@@ -191,18 +191,15 @@ class PromqlParserTest {
         "1 > bool 0 |"
       })
   void constant_arithmeticOnLiterals_isComputed(String query, Double value) {
-    assertThat(
-            Constants.value(PromqlParser.parse(query), query).stream()
-                .boxed()
-                .findAny()
-                .orElse(null))
+    assertThat(PromqlParser.parse(query).constant().stream().boxed().findAny().orElse(null))
         .isEqualTo(value);
   }
 
   @Test
   void rangeDurations_computedRanges_haveTheirWholeLength() {
     assertThat(
-            RangeDurations.of("a[5m * 2] + b[90] + c[1h + 1h:5m] + d[step()] + e[${x}] + f[1d:]"))
+            QueryFacts.of("a[5m * 2] + b[90] + c[1h + 1h:5m] + d[step()] + e[${x}] + f[1d:]")
+                .ranges())
         .extracting(Duration::toSeconds)
         .containsExactly(600L, 90L, 7_200L, 86_400L);
   }

@@ -41,7 +41,7 @@ class QueryTextSearchTest {
         "samples/cli",
         "samples/status-page"
       })
-  void mainCode_asksReadMetrics(String module) throws IOException {
+  void mainCode_asksQueryFacts(String module) throws IOException {
     List<String> searches = new ArrayList<>();
     try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {

@@ -1,7 +1,7 @@
 package dev.panopticon.prometheus.internal.adapt;
 
-import dev.panopticon.core.internal.lazy.WeakCache;
 import dev.panopticon.core.internal.plan.QueryAges;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.promql.StoreLimits;
 import dev.panopticon.core.internal.promql.StoredForms;
 import dev.panopticon.core.internal.promql.StoredForms.Form;
@@ -29,7 +29,8 @@ public final class HistogramQueries implements Function<Set<Query>, Map<Query, A
   /** The label by which a sample of a probe gives the index of its form. */
   private static final String FORM = "stored_form";
 
-  private static final WeakCache<String, List<Form>> FORMS = new WeakCache<>();
+  /** Kept with the facts of each query, and shared by the queries that read the same histograms. */
+  private record Forms(List<Form> all) {}
 
   private final Function<Set<Query>, Map<Query, Answer>> send;
   private final QueryAges ages;
@@ -46,12 +47,17 @@ public final class HistogramQueries implements Function<Set<Query>, Map<Query, A
   @Override
   public Map<Query, Answer> apply(Set<Query> queries) {
     Map<Query, List<Form>> forms = new LinkedHashMap<>();
-    Map<String, List<Form>> byShape = new LinkedHashMap<>();
+    Map<List<Object>, Forms> shared = new HashMap<>();
     for (Query query : queries) {
+      String text = query.text();
       List<Form> own =
-          FORMS.get(
-              query.text(),
-              text -> byShape.computeIfAbsent(StoredForms.key(text), key -> StoredForms.of(text)));
+          QueryFacts.of(text)
+              .derived(
+                  Forms.class,
+                  () ->
+                      shared.computeIfAbsent(
+                          StoredForms.key(text), key -> new Forms(StoredForms.of(text))))
+              .all();
       if (!own.isEmpty()) {
         forms.put(query, own);
       }

@@ -4,13 +4,13 @@ import static dev.panopticon.prometheus.internal.query.ScrapedJobs.job;
 import static dev.panopticon.prometheus.internal.query.ScrapedJobs.matchers;
 
 import dev.panopticon.core.internal.plan.QueryAges;
-import dev.panopticon.core.internal.promql.ExcusedTargets;
+import dev.panopticon.core.internal.promql.ParsedQuery;
+import dev.panopticon.core.internal.promql.ParsedQuery.Edit;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlExpression.Range;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
 import dev.panopticon.core.internal.promql.PromqlExpression.Shifted;
-import dev.panopticon.core.internal.promql.PromqlParser;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
@@ -77,7 +77,7 @@ public final class PushedJobs implements Function<Set<Query>, Map<Query, Answer>
     }
     Map<Query, Query> replaced = new LinkedHashMap<>();
     for (Query query : queries) {
-      String asked = ExcusedTargets.withoutFilter(query.text());
+      String asked = QueryFacts.of(query.text()).withoutExcuseOfDown().text();
       String text = withPresence(asked);
       if (!query.isTimed() && !text.equals(asked)) {
         replaced.put(query, ages.rewrite(query, text));
@@ -120,20 +120,19 @@ public final class PushedJobs implements Function<Set<Query>, Map<Query, Answer>
 
   private static boolean hasTargets(String job, String matcher, Map<Query, Answer> answers) {
     return answers.entrySet().stream()
-        .filter(one -> one.getKey().text().contains(matcher))
         .filter(one -> one.getValue() instanceof Answer.Samples found && !found.samples().isEmpty())
         .flatMap(one -> ScrapedJobs.ofUp(one.getKey()).stream())
-        .anyMatch(up -> up.contains(job));
+        .anyMatch(up -> up.contains(job) && up.contains(matcher));
   }
 
   /** A job stays without {@code up} if this fails, which never makes its rating better. */
   private void findPushed(Map<Query, List<String>> missing, Set<Query> queries) {
-    List<String> jobs = missing.values().stream().map(ScrapedJobs::job).distinct().toList();
+    Set<String> jobs = missing.values().stream().map(ScrapedJobs::job).collect(Collectors.toSet());
     Map<String, List<Selector>> selectors =
         queries.stream()
-            .map(Query::text)
-            .filter(ReadMetrics.mayHaveAny(jobs))
-            .flatMap(query -> ReadMetrics.selectors(query).stream())
+            .map(query -> QueryFacts.of(query.text()))
+            .filter(query -> query.jobMatchers().stream().anyMatch(jobs::contains))
+            .flatMap(query -> query.selectors().stream())
             .collect(Collectors.groupingBy(selector -> job(matchers(selector))));
     Map<List<String>, Query> probes = new LinkedHashMap<>();
     Map<String, List<String>> metrics = new HashMap<>();
@@ -199,28 +198,27 @@ public final class PushedJobs implements Function<Set<Query>, Map<Query, Answer>
 
   /** Replaces each instant selector of {@code up} that selects a pushed job. */
   private String withPresence(String query) {
-    StringBuilder changed = new StringBuilder();
-    int copied = 0;
+    QueryFacts facts = QueryFacts.of(query);
+    if (!facts.reads(UP)) {
+      return query;
+    }
+    List<Edit> edits = new ArrayList<>();
     Set<PromqlExpression> needSelector = new HashSet<>();
-    for (PromqlExpression part : parts(query)) {
+    for (PromqlExpression part : parts(facts)) {
       if (part instanceof Shifted || (part instanceof Range range && !range.isSubquery())) {
         needSelector.addAll(part.operands());
       } else if (part instanceof Selector up && up.isOf(UP) && !needSelector.contains(up)) {
         List<String> matchers = matchers(up);
-        Optional<Presence> presence =
-            matchers.stream()
-                .flatMap(matcher -> pushedByJob.getOrDefault(matcher, List.of()).stream())
-                .filter(matchers::containsAll)
-                .map(pushed::get)
-                .findFirst();
-        if (presence.isPresent()) {
-          changed.append(query, copied, up.start());
-          changed.append(presence.get().up(String.join(",", matchers)));
-          copied = up.end();
-        }
+        matchers.stream()
+            .flatMap(matcher -> pushedByJob.getOrDefault(matcher, List.of()).stream())
+            .filter(matchers::containsAll)
+            .map(pushed::get)
+            .findFirst()
+            .ifPresent(
+                presence -> edits.add(Edit.replace(up, presence.up(String.join(",", matchers)))));
       }
     }
-    return changed.append(query, copied, query.length()).toString();
+    return ParsedQuery.edit(query, edits);
   }
 
   /** Names the samples of the queries that select only a job with an unnamed instance. */
@@ -237,7 +235,7 @@ public final class PushedJobs implements Function<Set<Query>, Map<Query, Answer>
     }
     answers.replaceAll(
         (query, answer) -> {
-          List<PromqlExpression> parts = parts(ExcusedTargets.withoutFilter(query.text()));
+          List<PromqlExpression> parts = parts(QueryFacts.of(query.text()).withoutExcuseOfDown());
           List<String> selected =
               parts.stream()
                   .filter(Selector.class::isInstance)
@@ -315,7 +313,7 @@ public final class PushedJobs implements Function<Set<Query>, Map<Query, Answer>
   }
 
   /** Returns the whole query first, and then its parts; nothing if it cannot be parsed. */
-  private static List<PromqlExpression> parts(String query) {
-    return PromqlParser.tryParse(query).map(PromqlExpression::all).orElse(List.of());
+  private static List<PromqlExpression> parts(QueryFacts query) {
+    return query.tree().map(PromqlExpression::all).orElse(List.of());
   }
 }

@@ -1,7 +1,6 @@
 package dev.panopticon.prometheus.internal.merge;
 
-import dev.panopticon.core.internal.promql.PromqlExpression;
-import dev.panopticon.core.internal.promql.RangeDurations;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.promql.StoreLimits;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
@@ -54,9 +53,9 @@ public record JoinedQuery(List<MergedQuery> parts) {
         && text.getBytes(StandardCharsets.UTF_8).length <= MAX_PART_BYTES
         && !text.contains("#")
         && !text.contains(LABEL)
-        && RangeDurations.longest(text).compareTo(MAX_RANGE) <= 0
+        && QueryFacts.of(text).longest().compareTo(MAX_RANGE) <= 0
         && QueryTemplate.parse(text)
-            .filter(PromqlExpression::isVector)
+            .filter(whole -> whole.root().isVector())
             .filter(whole -> whole.selectors().stream().allMatch(one -> one.name().isPresent()))
             .isPresent();
   }

@@ -3,7 +3,6 @@ package dev.panopticon.prometheus.internal.merge;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.panopticon.core.internal.lazy.Memoized;
-import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.StoreLimits;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
@@ -130,14 +129,12 @@ public final class MergedQuery {
 
   private static Optional<Widened> widen(
       String text, List<Integer> indexes, Collection<String> values) {
-    Optional<PromqlExpression> parsed = QueryTemplate.parse(text);
-    return parsed
+    return QueryTemplate.parse(text)
         .flatMap(
             whole ->
                 Widening.of(
-                    text,
                     whole,
-                    ValueMatcher.in(whole).stream()
+                    ValueMatcher.in(whole.selectors()).stream()
                         .filter(matcher -> indexes.contains(matcher.index()))
                         .toList(),
                     values))

@@ -1,9 +1,8 @@
 package dev.panopticon.prometheus.internal.merge;
 
-import dev.panopticon.core.internal.lazy.WeakCache;
-import dev.panopticon.core.internal.promql.PromqlExpression;
-import dev.panopticon.core.internal.promql.PromqlParser;
-import dev.panopticon.core.internal.promql.QueryShapes;
+import dev.panopticon.core.internal.promql.ParsedQuery;
+import dev.panopticon.core.internal.promql.ParsedQuery.Edit;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Query;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,23 +12,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * A query without the label values in which it may differ from those that it is merged with.
  *
- * @param text the text around those values
+ * @param text the text without those values
  * @param variables for each value, the indexes of the matchers that select it
  */
-record QueryTemplate(List<String> text, List<List<Integer>> variables, boolean isTimed) {
+record QueryTemplate(String text, List<List<Integer>> variables, boolean isTimed) {
   /** Limits the depth of the recursion, and the time for the analysis. */
   private static final int MAX_PARTS = 500;
 
-  /**
-   * A watch sends the same queries in each round, and a large site has megabytes of them. The key
-   * is the text, because the rules keep that, while each round has its own copy of a query.
-   */
-  private static final WeakCache<String, Analysis> ANALYSES = new WeakCache<>();
-
+  /** A watch sends the same queries in each round, so this is kept with the facts of each. */
   private record Analysis(QueryTemplate template, List<String> values) {}
 
   /** A query, with its value for each variable of its template. */
@@ -40,13 +35,13 @@ record QueryTemplate(List<String> text, List<List<Integer>> variables, boolean i
     Map<QueryTemplate, List<Member>> groups = new LinkedHashMap<>();
     Map<QueryTemplate, List<List<Integer>>> variablesByShape = new HashMap<>();
     Map<QueryTemplate, QueryTemplate> templates = new HashMap<>();
-    QueryShapes shapes = new QueryShapes();
+
     for (Query query : queries) {
+      Supplier<Analysis> analyse = () -> analyse(query, variablesByShape, templates);
       Analysis analysis =
           query.isTimed()
-              ? analyse(query, shapes, variablesByShape, templates)
-              : ANALYSES.get(
-                  query.text(), key -> analyse(query, shapes, variablesByShape, templates));
+              ? analyse.get()
+              : QueryFacts.of(query.text()).derived(Analysis.class, analyse);
       groups
           .computeIfAbsent(analysis.template(), key -> new ArrayList<>())
           .add(new Member(query, analysis.values()));
@@ -60,11 +55,11 @@ record QueryTemplate(List<String> text, List<List<Integer>> variables, boolean i
    */
   private static Analysis analyse(
       Query query,
-      QueryShapes shapes,
       Map<QueryTemplate, List<List<Integer>>> variablesByShape,
       Map<QueryTemplate, QueryTemplate> templates) {
     Map<Integer, ValueMatcher> matchers = new LinkedHashMap<>();
-    ValueMatcher.in(shapes.matchers(query.text())).forEach(one -> matchers.put(one.index(), one));
+    ValueMatcher.in(QueryFacts.of(query.text()).selectors())
+        .forEach(one -> matchers.put(one.index(), one));
     // The variables depend on which values are equal, but not on the values themselves.
     QueryTemplate shape = of(query, matchers, sameBy(matchers.values(), ValueMatcher::value));
     List<List<Integer>> variables =
@@ -73,9 +68,7 @@ record QueryTemplate(List<String> text, List<List<Integer>> variables, boolean i
             : variablesByShape.computeIfAbsent(
                 shape,
                 key ->
-                    parse(query.text())
-                        .map(whole -> variables(query.text(), whole, matchers))
-                        .orElse(List.of()));
+                    parse(query.text()).map(whole -> variables(whole, matchers)).orElse(List.of()));
     QueryTemplate template =
         variables.equals(shape.variables()) ? shape : of(query, matchers, variables);
     return new Analysis(
@@ -83,25 +76,18 @@ record QueryTemplate(List<String> text, List<List<Integer>> variables, boolean i
         variables.stream().map(indexes -> pick(matchers, indexes).get(0).value()).toList());
   }
 
-  static Optional<PromqlExpression> parse(String query) {
-    return PromqlParser.tryParse(query).filter(one -> one.all().size() <= MAX_PARTS);
+  static Optional<ParsedQuery> parse(String query) {
+    return ParsedQuery.tryParse(query).filter(one -> one.root().all().size() <= MAX_PARTS);
   }
 
   private static QueryTemplate of(
       Query query, Map<Integer, ValueMatcher> matchers, List<List<Integer>> variables) {
     List<Integer> indexes = variables.stream().flatMap(List::stream).sorted().toList();
-    List<String> text = new ArrayList<>();
-    int copied = 0;
-    for (ValueMatcher matcher : pick(matchers, indexes)) {
-      text.add(query.text().substring(copied, matcher.written().start()));
-      text.add(matcher.label());
-      text.add(matcher.suffix());
-      text.add(matcher.valuePattern());
-      copied = matcher.written().end();
-    }
-    // A copy, because the whole text would keep its own entry in the cache alive.
-    text.add(new String(query.text().substring(copied)));
-    return new QueryTemplate(text, variables, query.isTimed());
+    List<Edit> edits =
+        pick(matchers, indexes).stream()
+            .map(one -> Edit.replace(one.written(), one.withoutValue()))
+            .toList();
+    return new QueryTemplate(ParsedQuery.edit(query.text(), edits), variables, query.isTimed());
   }
 
   /**
@@ -109,7 +95,7 @@ record QueryTemplate(List<String> text, List<List<Integer>> variables, boolean i
    * and then among the rest those with the same value.
    */
   private static List<List<Integer>> variables(
-      String query, PromqlExpression whole, Map<Integer, ValueMatcher> matchers) {
+      ParsedQuery whole, Map<Integer, ValueMatcher> matchers) {
     List<List<Integer>> variables = new ArrayList<>();
     List<ValueMatcher> rest = new ArrayList<>(matchers.values());
     List<Function<ValueMatcher, Object>> criteria =
@@ -117,7 +103,7 @@ record QueryTemplate(List<String> text, List<List<Integer>> variables, boolean i
     for (Function<ValueMatcher, Object> criterion : criteria) {
       for (List<Integer> indexes : sameBy(rest, criterion)) {
         List<ValueMatcher> same = pick(matchers, indexes);
-        if (Widening.of(query, whole, same, List.of("any")).isPresent()) {
+        if (Widening.of(whole, same, List.of("any")).isPresent()) {
           variables.add(indexes);
           rest.removeAll(same);
         }

@@ -1,9 +1,7 @@
 package dev.panopticon.prometheus.internal.merge;
 
 import dev.panopticon.core.internal.lazy.WeakCache;
-import dev.panopticon.core.internal.promql.PromqlException;
-import dev.panopticon.core.internal.promql.PromqlExpression;
-import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.internal.promql.Matcher;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.internal.text.PodNames;
@@ -43,56 +41,46 @@ record ValueMatcher(int index, Matcher written, String label, String value, Stri
 
   private static final WeakCache<String, Boolean> DOMAINS = new WeakCache<>();
 
-  /** Returns the matchers of a query that select one value, in the order of the text. */
-  static List<ValueMatcher> in(PromqlExpression query) {
-    return in(query.selectors().stream().map(Selector::matchers).toList());
-  }
-
-  static List<ValueMatcher> in(List<List<Matcher>> selectors) {
+  /** Returns the matchers that select one value, in the order of the text. */
+  static List<ValueMatcher> in(List<Selector> selectors) {
     List<ValueMatcher> found = new ArrayList<>();
     int index = 0;
-    for (List<Matcher> selector : selectors) {
-      for (Matcher matcher : selector) {
+    for (Selector selector : selectors) {
+      for (Matcher matcher : selector.matchers()) {
         of(index++, matcher, selector).filter(ValueMatcher::isSafe).ifPresent(found::add);
       }
     }
     return found;
   }
 
-  private static Optional<ValueMatcher> of(int index, Matcher matcher, List<Matcher> selector) {
-    if (!matcher.operator().startsWith("=") || hasRareEscape(matcher.value())) {
+  private static Optional<ValueMatcher> of(int index, Matcher matcher, Selector selector) {
+    if (matcher.isNegated() || hasRareEscape(matcher)) {
       return Optional.empty();
     }
-    try {
-      String label = matcher.unquotedLabel();
-      String text = matcher.unquotedValue();
-      if (matcher.operator().equals("=")) {
-        return Optional.of(new ValueMatcher(index, matcher, label, text, ""));
-      }
-      int close = text.indexOf(')');
-      boolean isGroup = close > 0 && text.lastIndexOf('(', close) == 0;
-      String suffix = isGroup ? text.substring(close + 1) : "";
-      return onlyValue(
-              isGroup ? text.substring(1, close) : text,
-              text.contains("|") && needsName(selector, matcher))
-          .filter(value -> isUnambiguous(value, suffix))
-          .map(value -> new ValueMatcher(index, matcher, label, value, suffix));
-    } catch (PromqlException invalidEscape) {
-      return Optional.empty();
+    String label = matcher.label();
+    String text = matcher.value();
+    if (matcher.isEquality()) {
+      return Optional.of(new ValueMatcher(index, matcher, label, text, ""));
     }
+    int close = text.indexOf(')');
+    boolean isGroup = close > 0 && text.lastIndexOf('(', close) == 0;
+    String suffix = isGroup ? text.substring(close + 1) : "";
+    return onlyValue(
+            isGroup ? text.substring(1, close) : text,
+            text.contains("|") && needsName(selector, matcher))
+        .filter(value -> isUnambiguous(value, suffix))
+        .map(value -> new ValueMatcher(index, matcher, label, value, suffix));
   }
 
   /**
    * Returns whether another matcher excludes all that an empty alternative matches, with or without
    * a domain. An empty list parameter leaves such an alternative: {@code (cart|)}.
    */
-  private static boolean needsName(List<Matcher> selector, Matcher matcher) {
-    return selector.stream()
+  private static boolean needsName(Selector selector, Matcher matcher) {
+    return selector.matchers(matcher.label()).stream()
         .anyMatch(
             other ->
-                other.label().equals(matcher.label())
-                    && other.operator().equals("=~")
-                    && other.unquotedValue().equals("[^.].*"));
+                other.operator() == Matcher.Operator.MATCHES && other.value().equals("[^.].*"));
   }
 
   private static boolean isUnambiguous(String value, String suffix) {
@@ -101,9 +89,10 @@ record ValueMatcher(int index, Matcher written, String label, String value, Stri
         || (DOMAINS.get(suffix, ValueMatcher::isDomain) && !value.contains("."));
   }
 
-  private static boolean hasRareEscape(String quoted) {
+  private static boolean hasRareEscape(Matcher matcher) {
+    String quoted = matcher.writtenLabel() + matcher.writtenValue();
     return quoted.contains("\\")
-        && !quoted.startsWith("`")
+        && !matcher.writtenValue().startsWith("`")
         && RARE_ESCAPE.matcher(quoted.replace("\\\\", "")).find();
   }
 
@@ -167,7 +156,9 @@ record ValueMatcher(int index, Matcher written, String label, String value, Stri
   /** Returns a matcher that selects the series of all these values. */
   String widened(Collection<String> values) {
     String any = values.stream().map(ValueMatcher::literal).collect(Collectors.joining("|"));
-    return written.label() + "=~" + Names.quoted(suffix.isEmpty() ? any : "(" + any + ")" + suffix);
+    return written.writtenLabel()
+        + "=~"
+        + Names.quoted(suffix.isEmpty() ? any : "(" + any + ")" + suffix);
   }
 
   private static String literal(String value) {
@@ -182,6 +173,11 @@ record ValueMatcher(int index, Matcher written, String label, String value, Stri
       }
     }
     return escaped.toString();
+  }
+
+  /** Returns a text that is the same for all the matchers that can be widened together. */
+  String withoutValue() {
+    return Names.quoted(label) + Names.quoted(suffix) + Names.quoted(valuePattern());
   }
 
   /** Returns a pattern whose first group finds the value in the label of a selected series. */

@@ -1,5 +1,7 @@
 package dev.panopticon.prometheus.internal.merge;
 
+import dev.panopticon.core.internal.promql.ParsedQuery;
+import dev.panopticon.core.internal.promql.ParsedQuery.Edit;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlExpression.Binary;
 import dev.panopticon.core.internal.promql.PromqlExpression.Call;
@@ -48,7 +50,7 @@ final class Widening {
   private static final Set<String> SELECTING = Set.of("topk", "bottomk");
   private static final Set<String> SET_OPERATORS = Set.of("and", "or", "unless");
 
-  private final String query;
+  private final ParsedQuery query;
   private final List<ValueMatcher> matchers;
   private final Collection<String> values;
   private final String key;
@@ -77,7 +79,7 @@ final class Widening {
   }
 
   private Widening(
-      String query, List<ValueMatcher> matchers, Collection<String> values, String key) {
+      ParsedQuery query, List<ValueMatcher> matchers, Collection<String> values, String key) {
     this.query = query;
     this.matchers = matchers;
     this.values = values;
@@ -91,16 +93,14 @@ final class Widening {
    * @param matchers matchers of the query that all select the same value
    */
   static Optional<Widened> of(
-      String query,
-      PromqlExpression whole,
-      List<ValueMatcher> matchers,
-      Collection<String> values) {
+      ParsedQuery query, List<ValueMatcher> matchers, Collection<String> values) {
     String label = matchers.get(0).label();
     Optional<Widened> direct =
         matchers.stream().allMatch(one -> one.label().equals(label) && one.suffix().isEmpty())
-            ? new Widening(query, matchers, values, label).widen(whole)
+            ? new Widening(query, matchers, values, label).widen()
             : Optional.empty();
-    return direct.or(() -> new Widening(query, matchers, values, unusedLabel(query)).widen(whole));
+    return direct.or(
+        () -> new Widening(query, matchers, values, unusedLabel(query.text())).widen());
   }
 
   private static String unusedLabel(String query) {
@@ -111,8 +111,8 @@ final class Widening {
     return COPY + number;
   }
 
-  private Optional<Widened> widen(PromqlExpression whole) {
-    return keyed(whole).map(part -> new Widened(part.text(), key, !part.hasKey()));
+  private Optional<Widened> widen() {
+    return keyed(query.root()).map(part -> new Widened(part.text(), key, !part.hasKey()));
   }
 
   /**
@@ -147,45 +147,29 @@ final class Widening {
     }
     // A range, a subquery, an offset, a sign or parentheses.
     PromqlExpression operand = part.operands().get(0);
-    return rewrite(operand).map(inner -> inner.withText(replace(part, operand, inner.text())));
+    return rewrite(operand).map(inner -> inner.withText(query.with(part, operand, inner.text())));
   }
 
   private List<ValueMatcher> matchersIn(PromqlExpression part) {
-    int start = part.start();
-    int end = part.end();
-    return matchers.stream()
-        .filter(one -> one.written().start() >= start && one.written().end() <= end)
-        .toList();
+    return matchers.stream().filter(one -> part.contains(one.written())).toList();
   }
 
   private boolean varies(PromqlExpression part) {
     return !matchersIn(part).isEmpty();
   }
 
-  private String text(PromqlExpression part) {
-    return query.substring(part.start(), part.end());
-  }
-
-  private String replace(PromqlExpression outer, PromqlExpression inner, String replacement) {
-    return query.substring(outer.start(), inner.start())
-        + replacement
-        + query.substring(inner.end(), outer.end());
-  }
-
   private Optional<Part> selector(Selector selector) {
     List<ValueMatcher> own = matchersIn(selector);
     ValueMatcher first = own.get(0);
-    StringBuilder text = new StringBuilder();
-    int copied = selector.start();
+    List<Edit> edits = new ArrayList<>();
     for (ValueMatcher matcher : own) {
       if (!matcher.label().equals(first.label()) || !matcher.suffix().equals(first.suffix())) {
         return Optional.empty(); // a series could have one value here and another one there
       }
-      text.append(query, copied, matcher.written().start()).append(matcher.widened(values));
-      copied = matcher.written().end();
+      edits.add(Edit.replace(matcher.written(), matcher.widened(values)));
     }
-    text.append(query, copied, selector.end());
-    return Optional.of(new Part(text.toString(), !isCopy, false, isCopy ? first : null));
+    return Optional.of(
+        new Part(query.with(selector, edits), !isCopy, false, isCopy ? first : null));
   }
 
   private Optional<Part> call(Call call) {
@@ -194,8 +178,7 @@ final class Widening {
     boolean areOthersConstant =
         varying.size() == 1
             && call.operands().stream()
-                .allMatch(
-                    one -> one.start() == operand.start() || one instanceof Text || one.isScalar());
+                .allMatch(one -> operand.contains(one) || one instanceof Text || one.isScalar());
     if (!areOthersConstant) {
       return Optional.empty();
     }
@@ -219,7 +202,7 @@ final class Widening {
                 : Optional.empty();
     return inner
         .filter(part -> call.grouping().isEmpty())
-        .map(part -> part.withText(replace(call, operand, part.text())));
+        .map(part -> part.withText(query.with(call, operand, part.text())));
   }
 
   /** The key must not be written, and may only be read if the original series have it too. */
@@ -237,10 +220,7 @@ final class Widening {
 
   /** Returns whether an argument is a string that certainly does not name the key. */
   private boolean isOtherLabel(PromqlExpression argument) {
-    String quoted = text(argument);
-    return argument instanceof Text
-        && !quoted.contains("\\")
-        && !quoted.substring(1, quoted.length() - 1).equals(key);
+    return argument instanceof Text label && !label.value().equals(key);
   }
 
   private Optional<Part> aggregation(Call call, Part operand) {
@@ -250,7 +230,7 @@ final class Widening {
     if (!isBy && isNamed) {
       return Optional.empty();
     }
-    String parameter = call.operands().size() == 2 ? text(call.operands().get(0)) + ", " : "";
+    String parameter = call.operands().size() == 2 ? query.text(call.operands().get(0)) + ", " : "";
     String text =
         "%s %s (%s%s)"
             .formatted(
@@ -263,11 +243,8 @@ final class Widening {
   }
 
   private Optional<Part> binary(Binary binary) {
-    if (query
-        .substring(binary.left().end(), binary.right().start())
-        .toLowerCase(Locale.ROOT)
-        .contains("fill")) {
-      return Optional.empty(); // fill() makes up series, and the parser does not keep it
+    if (binary.hasFill()) {
+      return Optional.empty(); // fill() makes up series
     }
     if (varies(binary.left()) && varies(binary.right())) {
       return keyed(binary.left())
@@ -279,7 +256,7 @@ final class Widening {
     if (other.isScalar()) {
       return SET_OPERATORS.contains(binary.operator()) || !binary.matching().isEmpty()
           ? Optional.empty()
-          : keyed(operand).map(part -> part.withText(replace(binary, operand, part.text())));
+          : keyed(operand).map(part -> part.withText(query.with(binary, operand, part.text())));
     }
     return keyed(operand).flatMap(part -> oneSide(binary, part, isLeft));
   }
@@ -337,8 +314,8 @@ final class Widening {
     return Optional.of(
         part.withText(
             isLeft
-                ? write(binary, part.text(), changed, text(binary.right()))
-                : write(binary, text(binary.left()), changed, part.text())));
+                ? write(binary, part.text(), changed, query.text(binary.right()))
+                : write(binary, query.text(binary.left()), changed, part.text())));
   }
 
   private static Grouping matching(Binary binary) {

@@ -1,7 +1,7 @@
 package dev.panopticon.prometheus.internal.query;
 
 import dev.panopticon.core.internal.promql.ClusterLabels;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import java.util.Collection;
@@ -21,14 +21,13 @@ public record ClusterScope(Map<String, String> labels) {
   public static ClusterScope of(Collection<Query> queries) {
     Map<String, String> labels = new TreeMap<>();
     queries.stream()
-        .flatMap(query -> ReadMetrics.selectors(query.text()).stream())
+        .flatMap(query -> QueryFacts.of(query.text()).selectors().stream())
         .limit(1)
         .flatMap(selector -> selector.matchers().stream())
         .filter(
-            one -> one.text().matches("\\w+=\"[^\"\\\\]+\"") && !OF_TARGETS.contains(one.label()))
-        .filter(one -> isInAll(one.text(), queries))
-        .forEach(
-            one -> labels.put(one.label(), one.value().substring(1, one.value().length() - 1)));
+            one -> one.isEquality() && !one.value().isEmpty() && !OF_TARGETS.contains(one.label()))
+        .filter(one -> isInAll(Map.entry(one.label(), one.value()), queries))
+        .forEach(one -> labels.put(one.label(), one.value()));
     // A label with another name is only known to select targets if a query of `up` has it.
     if (!labels.isEmpty()
         && (!Collections.disjoint(labels.keySet(), ClusterLabels.NAMES)
@@ -38,9 +37,9 @@ public record ClusterScope(Map<String, String> labels) {
     return new ClusterScope(labels);
   }
 
-  private static boolean isInAll(String matcher, Collection<Query> queries) {
+  private static boolean isInAll(Map.Entry<String, String> label, Collection<Query> queries) {
     return queries.stream()
-        .map(Query::text)
-        .allMatch(text -> text.contains(matcher) || ReadMetrics.selectors(text).isEmpty());
+        .map(query -> QueryFacts.of(query.text()))
+        .allMatch(query -> query.fixedLabels().contains(label) || query.selectors().isEmpty());
   }
 }

@@ -2,10 +2,9 @@ package dev.panopticon.prometheus.internal.query;
 
 import dev.panopticon.core.internal.plan.QueryAges;
 import dev.panopticon.core.internal.promql.EmptyStore;
-import dev.panopticon.core.internal.promql.PromqlException;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlExpression;
-import dev.panopticon.core.internal.promql.PromqlParser;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Answer;
@@ -13,6 +12,7 @@ import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -154,26 +154,20 @@ public final class DataHistory {
   private static List<Query> past(Collection<Query> queries) {
     Set<String> selectors = new LinkedHashSet<>();
     for (Query query : queries) {
-      try {
-        for (PromqlExpression.Selector selector : PromqlParser.parse(query.text()).selectors()) {
-          String text = query.text().substring(selector.start(), selector.end());
-          selectors.add(text);
-          if (selector.isOf("up") && selector.braces().isPresent()) {
-            OF_PUSHED_JOBS.forEach(
-                metric -> selectors.add(selector.withName(metric, query.text())));
-          }
-        }
-      } catch (PromqlException unknown) {
+      ParsedQuery parsed = QueryFacts.of(query.text()).parsed().orElse(null);
+      if (parsed == null) {
         return List.of();
+      }
+      for (PromqlExpression.Selector selector : parsed.selectors()) {
+        selectors.add(parsed.text(selector));
+        if (selector.isOf("up") && selector.braces().isPresent()) {
+          OF_PUSHED_JOBS.forEach(metric -> selectors.add(parsed.renamed(selector, metric)));
+        }
       }
     }
     return selectors.stream()
-        .sorted((one, other) -> Boolean.compare(isUp(other), isUp(one)))
+        .sorted(Comparator.comparing(selector -> !QueryFacts.of(selector).isSelectorOf("up")))
         .map(selector -> Query.of("count(last_over_time(" + selector + "[1d]))"))
         .toList();
-  }
-
-  private static boolean isUp(String selector) {
-    return ReadMetrics.only("up", selector).isPresent();
   }
 }

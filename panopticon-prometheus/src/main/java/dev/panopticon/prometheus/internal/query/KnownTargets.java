@@ -1,6 +1,6 @@
 package dev.panopticon.prometheus.internal.query;
 
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
@@ -107,7 +107,7 @@ public final class KnownTargets {
                     && (listsAllJobs
                         || !some.samples().isEmpty()
                         || !jobs.of(query).isEmpty()
-                        || ReadMetrics.jobs(query.text()).isEmpty())
+                        || QueryFacts.of(query.text()).jobs().isEmpty())
                 ? new Answer.Samples(some.samples(), some.warnings())
                 : answer);
     return snapshot.with(answers);

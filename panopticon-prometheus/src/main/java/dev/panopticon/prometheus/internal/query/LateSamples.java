@@ -1,7 +1,6 @@
 package dev.panopticon.prometheus.internal.query;
 
-import dev.panopticon.core.internal.promql.ExcusedTargets;
-import dev.panopticon.core.internal.promql.RangeDurations;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
@@ -172,7 +171,7 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
   /** Returns whether the window of a query has enough samples since the last gap of its job. */
   private boolean isFilled(Query query, String job) {
     LastScrapes.Gap gap = gaps.get(job);
-    if (gap == null || RangeDurations.endsBefore(ScrapedJobs.MAX_WINDOW, query.text())) {
+    if (gap == null || QueryFacts.of(query.text()).endsBefore(ScrapedJobs.MAX_WINDOW)) {
       return true;
     }
     return ScrapedJobs.window(query)
@@ -261,7 +260,7 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
       for (Query query : cluster.queries()) {
         Set<String> jobs = cluster.of(query);
         deciding.merge(
-            ExcusedTargets.withoutAnyExcuse(query.text()),
+            QueryFacts.of(query.text()).withoutExcuse().text(),
             jobs.isEmpty() ? ofCluster : freshest(jobs).orElse(""),
             BinaryOperator.minBy(byFreshness()));
       }
@@ -366,7 +365,7 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
   private String deciding(Query query) {
     return deciding.isEmpty()
         ? ""
-        : deciding.getOrDefault(ExcusedTargets.withoutAnyExcuse(query.text()), "");
+        : deciding.getOrDefault(QueryFacts.of(query.text()).withoutExcuse().text(), "");
   }
 
   private Instant newest(String job) {

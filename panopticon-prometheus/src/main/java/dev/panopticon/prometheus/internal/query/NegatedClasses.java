@@ -1,10 +1,12 @@
 package dev.panopticon.prometheus.internal.query;
 
-import dev.panopticon.core.internal.promql.PromqlExpression;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.Matcher;
+import dev.panopticon.core.internal.promql.ParsedQuery;
+import dev.panopticon.core.internal.promql.ParsedQuery.Edit;
 import dev.panopticon.core.internal.promql.StoreLimits;
 import dev.panopticon.core.sample.Query;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -28,22 +30,30 @@ final class NegatedClasses {
     if (!text.contains("[^")) {
       return query;
     }
-    StringBuilder changed = new StringBuilder();
-    int copied = 0;
-    for (PromqlExpression.Matcher matcher : ReadMetrics.matchers(text)) {
-      String value = matcher.value();
-      // With escapes or named classes, a bracket need not begin or end a class.
-      if (matcher.operator().endsWith("~") && !value.contains("\\") && !value.contains("[:")) {
-        changed
-            .append(text, copied, matcher.valueStart())
-            .append(CLASS.matcher(value).replaceAll(one -> replacement(one.group())));
-        copied = matcher.end();
-      }
-    }
-    String result = changed.append(text, copied, text.length()).toString();
+    List<Edit> edits =
+        ParsedQuery.tryParse(text).stream()
+            .flatMap(parsed -> parsed.selectors().stream())
+            .flatMap(selector -> selector.matchers().stream())
+            .filter(NegatedClasses::hasPlainClasses)
+            .map(
+                one ->
+                    Edit.replaceValue(
+                        one,
+                        CLASS
+                            .matcher(one.writtenValue())
+                            .replaceAll(found -> replacement(found.group()))))
+            .toList();
+    String result = ParsedQuery.edit(text, edits);
     return result.getBytes(StandardCharsets.UTF_8).length <= StoreLimits.MAX_QUERY_BYTES
         ? Query.of(result)
         : query;
+  }
+
+  /** With escapes or named classes, a bracket need not begin or end a class. */
+  private static boolean hasPlainClasses(Matcher matcher) {
+    return matcher.isPattern()
+        && !matcher.writtenValue().contains("\\")
+        && !matcher.value().contains("[:");
   }
 
   private static String replacement(String characters) {

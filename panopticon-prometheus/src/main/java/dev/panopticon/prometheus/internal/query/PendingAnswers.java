@@ -2,7 +2,7 @@ package dev.panopticon.prometheus.internal.query;
 
 import static java.net.HttpURLConnection.HTTP_INTERNAL_ERROR;
 
-import dev.panopticon.core.internal.promql.RangeDurations;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.prometheus.internal.exchange.MemoryBudget;
@@ -323,7 +323,7 @@ final class PendingAnswers {
   }
 
   private static boolean isExpensive(Query query) {
-    return RangeDurations.longest(query.text()).toMinutes() >= 30;
+    return QueryFacts.of(query.text()).longest().toMinutes() >= 30;
   }
 
   /** More requests are useless if the server answers nothing, or is overloaded. */

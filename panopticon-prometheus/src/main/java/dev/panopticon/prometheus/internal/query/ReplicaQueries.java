@@ -1,12 +1,10 @@
 package dev.panopticon.prometheus.internal.query;
 
-import dev.panopticon.core.internal.lazy.WeakCache;
 import dev.panopticon.core.internal.plan.QueryAges;
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlException;
-import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
-import dev.panopticon.core.internal.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
@@ -45,8 +43,6 @@ public final class ReplicaQueries {
    * more than all merged queries together. A smaller fetch saves the second round trip instead.
    */
   private static final int MIN_QUERIES_FOR_PRECHECK = 100;
-
-  private static final WeakCache<String, Boolean> IS_COMPUTED = new WeakCache<>();
 
   private final ReplicaLabels labels;
   private final QueryAges ages;
@@ -139,13 +135,8 @@ public final class ReplicaQueries {
 
   /** Returns whether a query computes something from series: they may lose their labels. */
   private static boolean isComputed(Query query) {
-    return IS_COMPUTED.get(query.text(), ReplicaQueries::computes);
-  }
-
-  private static boolean computes(String query) {
-    return PromqlParser.tryParse(query)
-        .map(whole -> !(whole instanceof Selector) && !whole.selectors().isEmpty())
-        .orElse(true);
+    QueryFacts.Form form = QueryFacts.of(query.text()).form();
+    return form == QueryFacts.Form.COMPUTED || form == QueryFacts.Form.NOT_PROMQL;
   }
 
   private boolean hasLabel(Answer answer) {
@@ -170,7 +161,7 @@ public final class ReplicaQueries {
       matchers.add(new LabelMatcher(name, value.isEmpty() ? List.of("") : List.of("", value)));
     }
     try {
-      return Optional.of(ages.rewrite(query, MatcherInserter.insert(matchers, query.text())));
+      return Optional.of(ages.rewrite(query, ParsedQuery.addMatchers(matchers, query.text())));
     } catch (PromqlException unreadable) {
       return Optional.empty();
     }

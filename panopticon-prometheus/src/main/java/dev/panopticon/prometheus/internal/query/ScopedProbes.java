@@ -1,7 +1,7 @@
 package dev.panopticon.prometheus.internal.query;
 
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlException;
 import dev.panopticon.core.internal.promql.StoreLimits;
 import dev.panopticon.core.sample.Answer;
@@ -91,7 +91,7 @@ public final class ScopedProbes {
       return probe;
     }
     try {
-      String text = MatcherInserter.insert(matchers, probe.text());
+      String text = ParsedQuery.addMatchers(matchers, probe.text());
       return text.length() > StoreLimits.MAX_QUERY_BYTES ? probe : new Query(text, probe.isTimed());
     } catch (PromqlException otherDialect) {
       return probe;

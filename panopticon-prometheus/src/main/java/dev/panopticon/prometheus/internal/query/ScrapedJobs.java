@@ -1,11 +1,8 @@
 package dev.panopticon.prometheus.internal.query;
 
-import dev.panopticon.core.internal.lazy.WeakCache;
-import dev.panopticon.core.internal.promql.ExcusedTargets;
+import dev.panopticon.core.internal.promql.Matcher;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
-import dev.panopticon.core.internal.promql.PromqlParser;
-import dev.panopticon.core.internal.promql.RangeDurations;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Query;
 import java.time.Duration;
 import java.util.Collection;
@@ -26,7 +23,6 @@ import java.util.Set;
  */
 public final class ScrapedJobs {
   static final Duration MAX_WINDOW = Duration.ofMinutes(5);
-  private static final WeakCache<String, Optional<Duration>> WINDOWS = new WeakCache<>();
 
   private final Collection<Query> queries;
   private final Set<String> all = new LinkedHashSet<>();
@@ -49,19 +45,21 @@ public final class ScrapedJobs {
 
   /** Returns the matchers of a query that lists targets, such as <code>up{job="a"}</code>. */
   public static Optional<List<String>> ofUp(Query query) {
-    return mayBeUp(query)
-        ? ReadMetrics.only("up", ExcusedTargets.withoutFilter(query.text()))
-            .map(Selector::labelMatchers)
-        : Optional.empty();
+    return QueryFacts.of(query.text())
+        .withoutExcuseOfDown()
+        .asSelectorOf("up")
+        .filter(up -> up.braces().isPresent())
+        .map(ScrapedJobs::matchers);
   }
 
   static boolean mayBeUp(Query query) {
-    return ReadMetrics.leading("up", query.text()).flatMap(Selector::braces).isPresent();
+    return QueryFacts.of(query.text()).startsWithBraces("up");
   }
 
   /** Skips other computed queries, such as those of discovery, which must work on old samples. */
   private void addNamedJobs(Query query) {
-    PromqlParser.tryParse(query.text())
+    QueryFacts.of(query.text())
+        .tree()
         .filter(whole -> whole instanceof Selector || whole.uses("rate", "increase"))
         .stream()
         .flatMap(whole -> whole.selectors().stream())
@@ -96,7 +94,7 @@ public final class ScrapedJobs {
 
   private Set<String> find(Query query) {
     Set<String> jobs = new HashSet<>();
-    for (Selector selector : selectors(query)) {
+    for (Selector selector : QueryFacts.of(query.text()).selectors()) {
       List<String> own = matchers(selector);
       matchers.getOrDefault(job(own), Map.of()).entrySet().stream()
           .filter(job -> own.containsAll(job.getValue()))
@@ -107,12 +105,9 @@ public final class ScrapedJobs {
 
   /** Returns the shortest range in a query, but at most five minutes. */
   static Optional<Duration> window(Query query) {
-    return WINDOWS.get(
-        query.text(),
-        text ->
-            RangeDurations.of(text).stream()
-                .map(range -> range.compareTo(MAX_WINDOW) < 0 ? range : MAX_WINDOW)
-                .min(Duration::compareTo));
+    return QueryFacts.of(query.text()).ranges().stream()
+        .map(range -> range.compareTo(MAX_WINDOW) < 0 ? range : MAX_WINDOW)
+        .min(Duration::compareTo);
   }
 
   /** Returns the matcher on the label {@code job}, or the empty string. */
@@ -120,13 +115,8 @@ public final class ScrapedJobs {
     return matchers.stream().filter(matcher -> matcher.startsWith("job=")).findFirst().orElse("");
   }
 
-  /** Returns the matchers of a selector as PromQL. */
+  /** Returns the matchers of a selector as PromQL, in one spelling. */
   public static List<String> matchers(Selector selector) {
-    return selector.labelMatchers();
-  }
-
-  /** Returns the selectors of a query, or none if it is not PromQL. */
-  public static List<Selector> selectors(Query query) {
-    return ReadMetrics.selectors(query.text());
+    return selector.labelMatchers().stream().map(Matcher::normalized).toList();
   }
 }

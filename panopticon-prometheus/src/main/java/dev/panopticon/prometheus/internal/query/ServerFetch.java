@@ -2,8 +2,7 @@ package dev.panopticon.prometheus.internal.query;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import dev.panopticon.core.internal.promql.ExcusedTargets;
-import dev.panopticon.core.internal.promql.RangeDurations;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.prometheus.access.AccessException;
@@ -248,7 +247,7 @@ final class ServerFetch {
       // Fresh samples of all targets would not show that a long range is complete.
       return whole.gap() != Answer.Gap.NONE
               && requests.type() == QueryType.INSTANT
-              && !RangeDurations.hasLongRange(ExcusedTargets.withoutFilter(query.text()))
+              && !QueryFacts.of(query.text()).withoutExcuseOfDown().hasLongRange()
           ? askOtherStores(query, optional, whole.gap(), memory).orElse(whole)
           : whole;
     }

@@ -1,6 +1,6 @@
 package dev.panopticon.prometheus.internal.query;
 
-import dev.panopticon.core.internal.promql.EmptyStore;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
@@ -175,7 +175,7 @@ public final class SplitFetch {
     return answer instanceof Answer.Samples some
         && !some.samples().stream()
             .mapToDouble(Sample::value)
-            .allMatch(EmptyStore.mayReturn(query.text()));
+            .allMatch(QueryFacts.of(query.text()).valuesWithoutSeries());
   }
 
   private static long failures(@Nullable List<Snapshot> snapshots) {

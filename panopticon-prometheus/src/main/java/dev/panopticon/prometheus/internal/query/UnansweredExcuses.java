@@ -1,6 +1,6 @@
 package dev.panopticon.prometheus.internal.query;
 
-import dev.panopticon.core.internal.promql.ExcusedTargets;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import java.util.ArrayList;
@@ -28,10 +28,9 @@ final class UnansweredExcuses {
     answers.forEach(
         (query, answer) -> {
           if (answer instanceof Answer.Failed && ScrapedJobs.mayBeUp(query)) {
-            String selector = ExcusedTargets.withoutAnyExcuse(query.text());
-            if (!selector.equals(query.text())) {
-              plain.put(query, Query.of(selector));
-            }
+            QueryFacts.of(query.text())
+                .excuse()
+                .ifPresent(excuse -> plain.put(query, Query.of(excuse.targets().text())));
           }
         });
     if (!plain.isEmpty()) {
@@ -51,7 +50,7 @@ final class UnansweredExcuses {
   private static Answer instead(Query query, Answer.Failed failed, Answer.Samples targets) {
     if (!targets.samples().isEmpty()
         && targets.samples().stream().allMatch(sample -> sample.value() != 0)) {
-      boolean mayExcuseAny = ExcusedTargets.withoutFilter(query.text()).equals(query.text());
+      boolean mayExcuseAny = !QueryFacts.of(query.text()).excuse().orElseThrow().isOnlyForDown();
       return failed.isWrongQuery() || mayExcuseAny ? failed : targets;
     }
     List<String> warnings = new ArrayList<>(targets.warnings());

@@ -1,7 +1,7 @@
 package dev.panopticon.rules.internal.counter;
 
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.rules.internal.counter.ServiceCounter.Fit;
@@ -200,7 +200,7 @@ public final class CounterFinder {
         matchers.add(new LabelMatcher(label, List.copyOf(values)).negated());
       }
     }
-    return MatcherInserter.insert(String.join(",", matchers), selector);
+    return ParsedQuery.addMatchers(String.join(",", matchers), selector);
   }
 
   /** Returns the histogram that shares the most words with the start of a counter's name. */

@@ -1,11 +1,11 @@
 package dev.panopticon.rules.internal.counter;
 
 import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.core.sample.Query;
-import dev.panopticon.rules.internal.promql.Queries;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -50,15 +50,13 @@ public enum Protocol {
    */
   public boolean isCountedBy(Query failed, Shapes shapes) {
     Shapes own = in(shapes);
-    List<PromqlExpression.Selector> read = Queries.selectors(failed.text());
+    List<PromqlExpression.Selector> read = QueryFacts.of(failed.text()).selectors();
     return read.stream().anyMatch(one -> own.matches("names", one.name().orElse("")))
         || read.stream()
-            .flatMap(one -> one.matchers().stream())
-            .filter(one -> !one.isMetricName() && !namesService(one.unquotedLabel()))
+            .flatMap(one -> one.labelMatchers().stream())
+            .filter(one -> !namesService(one.label()))
             .anyMatch(
-                one ->
-                    own.matches("names", one.unquotedLabel())
-                        || own.matches("codes", one.unquotedValue()));
+                one -> own.matches("names", one.label()) || own.matches("codes", one.value()));
   }
 
   private static boolean namesService(String label) {

@@ -8,7 +8,7 @@ import dev.panopticon.core.check.HoldTimes;
 import dev.panopticon.core.check.Question;
 import dev.panopticon.core.check.RequestCheck;
 import dev.panopticon.core.check.Voters;
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.internal.traffic.Counter;
 import dev.panopticon.core.rating.Combination;
@@ -225,11 +225,11 @@ record BasicChecks(
   private Check.Builder ofRequests(String id, Requests counter, Rating failed) {
     RequestCheck check =
         RequestCheck.builder(id, JobScope.VOTERS)
-            .counter(MatcherInserter.insert(matchers, counter.all()));
+            .counter(ParsedQuery.addMatchers(matchers, counter.all()));
     if (counter.isFailedByLabel()) {
       check.failedIf(counter.failed());
     } else {
-      check.failedCounter(MatcherInserter.insert(matchers, counter.failed()));
+      check.failedCounter(ParsedQuery.addMatchers(matchers, counter.failed()));
     }
     return check
         .window(WINDOW)

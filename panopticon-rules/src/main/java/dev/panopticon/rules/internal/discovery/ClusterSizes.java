@@ -1,8 +1,8 @@
 package dev.panopticon.rules.internal.discovery;
 
 import dev.panopticon.core.check.Check;
-import dev.panopticon.core.internal.promql.ExcusedTargets;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.Matcher;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
@@ -75,16 +75,16 @@ public final class ClusterSizes {
       }
       for (LoadedCheck loaded : component.checks()) {
         Check check = loaded.check();
-        String selector =
-            ExcusedTargets.withoutAnyExcuse(
-                    check.exclusion().removeFrom(check.queries().get(0).text()))
-                .strip();
-        List<String> matchers =
-            ReadMetrics.only("up", selector).map(one -> one.labelMatchers()).orElse(List.of());
+        List<Matcher> matchers =
+            QueryFacts.of(check.exclusion().removeFrom(check.queries().get(0).text()))
+                .withoutExcuse()
+                .asSelectorOf("up")
+                .map(one -> one.labelMatchers())
+                .orElse(List.of());
         if (check.isUp() && !matchers.isEmpty()) {
           incomplete.put(
               component.component().id() + "/" + check.id(),
-              new Targets(String.join(",", matchers), Math.max(1, check.voters().expected())));
+              new Targets(Matcher.join(matchers), Math.max(1, check.voters().expected())));
         }
       }
     }

@@ -7,6 +7,7 @@ import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.evidence.Workload;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.rules.internal.inventory.Owners;
 import dev.panopticon.rules.internal.inventory.Sign;
 import dev.panopticon.rules.internal.loader.BackendChecks;
@@ -20,7 +21,6 @@ import dev.panopticon.rules.internal.loader.UpChecks;
 import dev.panopticon.rules.internal.loader.WorkloadTemplate;
 import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
 import dev.panopticon.rules.internal.loader.source.PackHeader;
-import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
@@ -85,7 +85,8 @@ record MemberChecks(WorkloadChoice choice, WorkloadPlaces.Placement placement) {
         counter instanceof Mapping keys
             ? keys.text("counter")
             : counter instanceof Scalar one ? one.text() : "";
-    return choice.unused().contains(Sign.metric(text)) && Queries.selectors(text).size() == 1;
+    return choice.unused().contains(Sign.metric(text))
+        && QueryFacts.of(text).selectors().size() == 1;
   }
 
   private boolean applies(

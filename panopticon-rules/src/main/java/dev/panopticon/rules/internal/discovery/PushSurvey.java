@@ -3,7 +3,7 @@ package dev.panopticon.rules.internal.discovery;
 import dev.panopticon.core.internal.lazy.Memoized;
 import dev.panopticon.core.internal.plan.PlannedQueries;
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.StoreLimits;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.purpose.Age;
@@ -77,7 +77,7 @@ final class PushSurvey {
             ? "%s{%s}".formatted(target.job().presence(), job)
             : "{__name__=~%s,%s}".formatted(Names.quoted(counters.get()), job);
     // A Pushgateway repeats the last push forever.
-    return MatcherInserter.insert(
+    return ParsedQuery.addMatchers(
         where,
         target.job().usesGateway()
             ? "group(time() - %s < 300)".formatted(selector)
@@ -143,7 +143,7 @@ final class PushSurvey {
             source,
             OtherJobs.than(known, StoreLimits.MAX_QUERY_BYTES - 2_000).stream(),
             others ->
-                MatcherInserter.insert(
+                ParsedQuery.addMatchers(
                     rules.scope().where(),
                     "topk by (job, __name__) (1, last_over_time({__name__=~%s,%s}[%dm]))"
                         .formatted(

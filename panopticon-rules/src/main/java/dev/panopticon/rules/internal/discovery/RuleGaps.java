@@ -6,10 +6,10 @@ import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.ReadJobs;
 import dev.panopticon.core.evidence.Workload;
-import dev.panopticon.core.internal.promql.ExcusedTargets;
 import dev.panopticon.core.internal.promql.LabelMatcher;
+import dev.panopticon.core.internal.promql.Matcher;
 import dev.panopticon.core.internal.promql.PromqlExpression;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.core.internal.traffic.CounterQueries;
@@ -214,15 +214,15 @@ record RuleGaps(
   }
 
   private boolean ratesWholeGraph(Family family) {
-    return Queries.selectors(family.each().written().text()).stream()
+    return QueryFacts.of(family.each().written().text()).selectors().stream()
         .filter(one -> one.name().orElse("").startsWith(SERVICE_GRAPH))
         .anyMatch(one -> one.matchers().stream().noneMatch(matcher -> narrows(matcher, family)));
   }
 
   /** The names that a family excludes are ignored on purpose, unlike those that it never lists. */
-  private boolean narrows(PromqlExpression.Matcher matcher, Family family) {
-    return !(matcher.label().equals(family.label()) && matcher.operator().startsWith("!"))
-        && scope.where().stream().map(Object::toString).noneMatch(matcher.text()::equals);
+  private boolean narrows(Matcher matcher, Family family) {
+    return !(matcher.label().equals(family.label()) && matcher.isNegated())
+        && scope.where().stream().map(Object::toString).noneMatch(matcher.normalized()::equals);
   }
 
   /** Returns whether the file leaves out a workload, or its namespace. */
@@ -241,9 +241,7 @@ record RuleGaps(
                 .filter(Check::isUp)
                 .flatMap(
                     one ->
-                        ReadMetrics.jobs(
-                            ExcusedTargets.withoutAnyExcuse(one.queries().get(0).text()))
-                            .stream()))
+                        QueryFacts.of(one.queries().get(0).text()).withoutExcuse().jobs().stream()))
         .collect(Collectors.toSet());
   }
 
@@ -331,17 +329,13 @@ record RuleGaps(
     return component.checks().stream()
         .filter(Check::isUp)
         .flatMap(
-            one ->
-                Queries.selectors(ExcusedTargets.withoutAnyExcuse(one.queries().get(0).text()))
-                    .stream())
+            one -> QueryFacts.of(one.queries().get(0).text()).withoutExcuse().selectors().stream())
         .findFirst()
         .filter(
             up ->
                 up.matchers().stream()
                     .anyMatch(
-                        one ->
-                            one.label().equals("job")
-                                && !scope.ignored().contains(one.unquotedValue())))
+                        one -> one.label().equals("job") && !scope.ignored().contains(one.value())))
         .map(up -> new CounterSearch.Service(component.id(), inJob(job, up), named));
   }
 

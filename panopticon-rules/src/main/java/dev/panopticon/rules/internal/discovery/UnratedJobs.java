@@ -15,9 +15,10 @@ import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Discovery;
 import dev.panopticon.core.internal.plan.CatchAll;
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.core.internal.promql.MatcherInserter;
-import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.internal.promql.Matcher;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.promql.StoreLimits;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
@@ -26,7 +27,6 @@ import dev.panopticon.rules.internal.expression.CompiledTest.Chain;
 import dev.panopticon.rules.internal.expression.Expression.Numeric;
 import dev.panopticon.rules.internal.expression.Expression.Numeric.Constant;
 import dev.panopticon.rules.internal.loader.JobScope;
-import dev.panopticon.rules.internal.promql.Queries;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -93,7 +93,8 @@ public final class UnratedJobs {
         .distinct()
         .map(Query::text)
         // The jobs of a query in another dialect count as unrated, which is the safe mistake.
-        .forEach(query -> Queries.selectors(query).forEach(one -> addJobsOf(one, query)));
+        .flatMap(query -> QueryFacts.of(query).parsed().stream())
+        .forEach(query -> query.selectors().forEach(one -> addJobsOf(one, query)));
     List<String> ids =
         members.values().stream()
             .flatMap(List::stream)
@@ -105,20 +106,17 @@ public final class UnratedJobs {
     }
   }
 
-  private void addJobsOf(Selector selector, String query) {
-    List<Matcher> jobs =
-        selector.matchers().stream()
-            .filter(one -> one.label().equals("job") && one.operator().startsWith("="))
-            .toList();
+  private void addJobsOf(Selector selector, ParsedQuery query) {
+    List<Matcher> jobs = selector.jobs();
     for (Matcher job : jobs) {
-      if (job.operator().equals("=")) {
-        names.add(job.unquotedValue());
+      if (job.isEquality()) {
+        names.add(job.value());
       } else {
-        patterns.add(job.value());
+        patterns.add(job.writtenValue());
       }
     }
-    if (jobs.isEmpty() && selector.name().filter("up"::equals).isPresent()) {
-      targets.add(query.substring(selector.start(), selector.end()));
+    if (jobs.isEmpty() && selector.isOf("up")) {
+      targets.add(query.text(selector));
     }
   }
 
@@ -140,8 +138,8 @@ public final class UnratedJobs {
   private List<Query> others(List<LabelMatcher> where) {
     List<String> matchers = new ArrayList<>();
     for (List<String> part : parts(names, MAX_NAMES_LENGTH)) {
-      String any = new LabelMatcher("job", part).toString();
-      matchers.add(any.replaceFirst("^job=~", "job!~").replaceFirst("^job=", "job!="));
+
+      matchers.add(new LabelMatcher("job", part).negated());
     }
     patterns.forEach(pattern -> matchers.add("job!~" + pattern));
     List<String> exclusions = new ArrayList<>(matchers);
@@ -166,7 +164,7 @@ public final class UnratedJobs {
     List<String> selectors =
         PRESENCE.stream().map(metric -> metric + "{" + matchers + "}").toList();
     return Query.of(
-        MatcherInserter.insert(where, "count by (job) (" + String.join(" or ", selectors) + ")")
+        ParsedQuery.addMatchers(where, "count by (job) (" + String.join(" or ", selectors) + ")")
             + rest);
   }
 

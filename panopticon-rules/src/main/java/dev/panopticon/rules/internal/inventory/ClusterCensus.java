@@ -1,7 +1,7 @@
 package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.StoreLimits;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.sample.Answer;
@@ -42,7 +42,7 @@ public record ClusterCensus(List<String> values, String failure) {
             : new LabelMatcher(label, List.of("")).negated();
     List<String> selectors =
         Stream.of(Job.UP, Job.TARGET_INFO)
-            .map(metric -> MatcherInserter.insert(where, metric + "{" + matcher + "}"))
+            .map(metric -> ParsedQuery.addMatchers(where, metric + "{" + matcher + "}"))
             .toList();
     String offset = ago.isZero() ? "" : " offset " + ago.toSeconds() + "s";
     Answer answer =

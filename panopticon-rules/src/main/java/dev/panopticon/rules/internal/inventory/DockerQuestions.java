@@ -1,7 +1,7 @@
 package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.sample.Query;
 import java.time.Duration;
@@ -37,7 +37,7 @@ public record DockerQuestions(List<String> jobs, List<LabelMatcher> where) {
 
   /** Returns the query for the numbers of containers that the engines have in each state. */
   Query engines() {
-    return Query.of(MatcherInserter.insert(where, "engine_daemon_container_states_containers"));
+    return Query.of(ParsedQuery.addMatchers(where, "engine_daemon_container_states_containers"));
   }
 
   /**
@@ -70,7 +70,7 @@ public record DockerQuestions(List<String> jobs, List<LabelMatcher> where) {
   }
 
   private String containers(String metric) {
-    return MatcherInserter.insert(
+    return ParsedQuery.addMatchers(
         where, "%s{%s,name!=\"\"}".formatted(metric, new LabelMatcher("job", jobs)));
   }
 

@@ -2,7 +2,7 @@ package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.StoreLimits;
 import dev.panopticon.core.internal.text.PodNames;
 import java.util.ArrayList;
@@ -139,7 +139,7 @@ public record Job(String label, String name, Map<String, List<String>> where, St
 
   /** Returns the query for the series that show which of its instances run. */
   public String series() {
-    return MatcherInserter.insert(matchers(), presence);
+    return ParsedQuery.addMatchers(matchers(), presence);
   }
 
   @Override
@@ -149,6 +149,6 @@ public record Job(String label, String name, Map<String, List<String>> where, St
 
   /** Limits a query to the label {@code job}. A component adds its {@code where} by itself. */
   public String limit(String query) {
-    return MatcherInserter.insert(List.of(new LabelMatcher("job", List.of(label))), query);
+    return ParsedQuery.addMatchers(List.of(new LabelMatcher("job", List.of(label))), query);
   }
 }

@@ -1,7 +1,7 @@
 package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.counter.Protocol;
@@ -159,7 +159,7 @@ public record Questions(
   }
 
   Query query(String text) {
-    return Query.of(MatcherInserter.insert(where, text));
+    return Query.of(ParsedQuery.addMatchers(where, text));
   }
 
   /** Returns the ways in which some targets scrape each workload. */

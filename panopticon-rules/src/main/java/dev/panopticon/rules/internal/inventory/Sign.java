@@ -1,11 +1,11 @@
 package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.sample.Query;
-import dev.panopticon.rules.internal.promql.Queries;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -20,8 +20,8 @@ public record Sign(List<String> selectors) {
   /** Returns the sign that consists of the selectors in a query. */
   public static Sign of(String query) {
     return new Sign(
-        Queries.selectors(query).stream()
-            .map(one -> query.substring(one.start(), one.end()))
+        QueryFacts.of(query).parsed().stream()
+            .flatMap(parsed -> parsed.selectorTexts().stream())
             .distinct()
             .toList());
   }
@@ -35,7 +35,7 @@ public record Sign(List<String> selectors) {
 
   /** Returns the name of the first metric in a query, or an empty string. */
   public static String metric(String query) {
-    return Queries.selectors(query).stream()
+    return QueryFacts.of(query).selectors().stream()
         .findFirst()
         .flatMap(PromqlExpression.Selector::name)
         .orElse("");
@@ -56,6 +56,6 @@ public record Sign(List<String> selectors) {
 
   /** Returns this sign within a part of a site. */
   public Sign within(List<LabelMatcher> where) {
-    return new Sign(selectors.stream().map(one -> MatcherInserter.insert(where, one)).toList());
+    return new Sign(selectors.stream().map(one -> ParsedQuery.addMatchers(where, one)).toList());
   }
 }

@@ -1,7 +1,7 @@
 package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
@@ -41,7 +41,7 @@ public final class TargetCensus {
 
   private static Query query(String metric, List<LabelMatcher> where) {
     return Query.of(
-        MatcherInserter.insert(where, "%s{%s,%s}".formatted(metric, Job.ANY, Job.NO_SIDECAR)));
+        ParsedQuery.addMatchers(where, "%s{%s,%s}".formatted(metric, Job.ANY, Job.NO_SIDECAR)));
   }
 
   /** Returns all answers, including those that are not about targets. */

@@ -2,7 +2,7 @@ package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.core.sample.Query;
@@ -98,7 +98,7 @@ record WorkloadPast(
   }
 
   private static String lastDay(List<LabelMatcher> pods, String selector) {
-    return "last_over_time(%s[1d])".formatted(MatcherInserter.insert(pods, selector));
+    return "last_over_time(%s[1d])".formatted(ParsedQuery.addMatchers(pods, selector));
   }
 
   /**

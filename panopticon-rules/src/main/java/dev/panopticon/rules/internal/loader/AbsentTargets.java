@@ -3,14 +3,14 @@ package dev.panopticon.rules.internal.loader;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Question;
 import dev.panopticon.core.check.Question.Input;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlExpression;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.traffic.SteadyRule;
 import dev.panopticon.core.internal.traffic.TrafficRule;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.loader.LoadedCluster.WrittenQuery;
 import dev.panopticon.rules.internal.mapping.MappingReader;
-import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
@@ -93,7 +93,9 @@ final class AbsentTargets {
                 : map(
                     input,
                     query ->
-                        Queries.selects(query, "up") ? append(query, filter, context) : query));
+                        QueryFacts.of(query.text()).isSelectorOf("up")
+                            ? append(query, filter, context)
+                            : query));
   }
 
   /** Returns a check that is idle without targets, if it rates the requests of all instances. */
@@ -120,13 +122,12 @@ final class AbsentTargets {
 
   /** Returns the series of {@code up} that a query counts, or else the query. */
   private static String counted(String query) {
-    if (Queries.parse(query).orElse(null) instanceof PromqlExpression.Call call
+    if (QueryFacts.of(query).tree().orElse(null) instanceof PromqlExpression.Call call
         && call.name().equals("count")
         && call.grouping().isEmpty()
         && call.operands().size() == 1) {
-      String series = query.substring(call.operands().get(0).start(), call.operands().get(0).end());
-      if (ReadMetrics.leading("up", series).isPresent()
-          && !call.uses("==", "!=", "<", "<=", ">", ">=")) {
+      String series = ParsedQuery.parse(query).text(call.operands().get(0));
+      if (QueryFacts.of(series).startsWith("up") && !call.uses("==", "!=", "<", "<=", ">", ">=")) {
         return series;
       }
     }

@@ -7,7 +7,7 @@ import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.cluster.Reason;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.RecentChange;
-import dev.panopticon.core.internal.promql.ExcusedTargets;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.mapping.MappingReader;
@@ -201,7 +201,7 @@ public record BackendChecks(
         .filter(Check::isUp)
         .flatMap(check -> check.queries().stream())
         .filter(up -> Queries.plain(up).isPresent())
-        .map(up -> ExcusedTargets.withoutFilter(up.text()))
+        .map(up -> QueryFacts.of(up.text()).withoutExcuseOfDown().text())
         .forEach(
             up ->
                 queries.add(

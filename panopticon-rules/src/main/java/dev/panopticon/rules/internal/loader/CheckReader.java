@@ -9,7 +9,7 @@ import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.Question;
 import dev.panopticon.core.check.Unit;
 import dev.panopticon.core.check.Voters;
-import dev.panopticon.core.internal.promql.RangeDurations;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.traffic.SteadyRule;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
@@ -110,7 +110,7 @@ final class CheckReader {
         .filter(
             input -> written(input).filter(text -> PackHeader.isDefault(text.place())).isPresent())
         .flatMap(input -> input.alternatives().stream())
-        .filter(query -> RangeDurations.hasLongRange(query.text()))
+        .filter(query -> QueryFacts.of(query.text()).hasLongRange())
         .toList();
   }
 

@@ -10,7 +10,7 @@ import dev.panopticon.core.internal.machine.HostNames;
 import dev.panopticon.core.internal.machine.ReplacedPods;
 import dev.panopticon.core.internal.machine.UnreadyPods;
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.sample.Query;
@@ -121,7 +121,7 @@ final class ClusterReader {
                     rules
                         .workloads()
                         .flatMap(all -> all.questions().docker())
-                        .map(any -> Query.of(MatcherInserter.insert(where, HostNames.QUERY))),
+                        .map(any -> Query.of(ParsedQuery.addMatchers(where, HostNames.QUERY))),
                     UnmeasuredChecks.neededMetrics(components)))
             .withAbout(about)
             .withHostLabel(hostLabel)
@@ -186,7 +186,7 @@ final class ClusterReader {
                 one.source().map().has(Stacks.KEY)
                     && one.parameters().values().containsKey("kubernetes_state_job"))
         .findAny()
-        .map(any -> Query.of(MatcherInserter.insert(ofSite, query)));
+        .map(any -> Query.of(ParsedQuery.addMatchers(ofSite, query)));
   }
 
   private About about() {

@@ -4,7 +4,7 @@ import dev.panopticon.core.check.About;
 import dev.panopticon.core.check.HoldTimes;
 import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.internal.promql.PromqlExpression;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Labels;
@@ -12,7 +12,6 @@ import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Selector;
 import dev.panopticon.rules.internal.mapping.DurationHint;
 import dev.panopticon.rules.internal.mapping.MappingReader;
-import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.schema.Choices;
 import dev.panopticon.rules.internal.schema.Level;
 import dev.panopticon.rules.internal.yaml.Node;
@@ -255,13 +254,16 @@ record CommonKeysReader(MappingReader fields, Context context) {
       }
     } catch (IllegalArgumentException other) {
       return Optional.of(
-          Queries.parse(query.text()).map(PromqlExpression.Selector.class::isInstance).orElse(true)
+          QueryFacts.of(query.text())
+                  .parsed()
+                  .map(parsed -> parsed.root() instanceof PromqlExpression.Selector)
+                  .orElse(true)
               ? "works with plain selectors only: " + other.getMessage()
               : "works with plain selectors only, such as up{job=\"node\"}: the result of '%s' always has the time of the query, however old its samples are; query the series and calculate in the check (queries, value, fold), or remove 'max-age'"
                   .formatted(query));
     }
-    return ReadMetrics.names(query.text()).findAny().isEmpty()
-            && ReadMetrics.matchers(query.text()).stream()
+    return QueryFacts.of(query.text()).metrics().isEmpty()
+            && QueryFacts.of(query.text()).matchers().stream()
                 .noneMatch(one -> one.label().equals("__name__"))
         ? Optional.of(
             "needs the name of a metric: '%s' selects several metrics, and a server does not return which time belongs to which; add the name"

@@ -6,7 +6,8 @@ import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Group;
 import dev.panopticon.core.cluster.Reason;
 import dev.panopticon.core.evidence.RecentChange;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.Matcher;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
@@ -281,9 +282,9 @@ final class ComponentReader {
   /** Returns the jobs that a check names, also in a pattern. */
   private static Stream<String> jobs(Check check) {
     return check.queries().stream()
-        .flatMap(query -> ReadMetrics.matchers(query.text()).stream())
-        .filter(one -> one.selectsBy("job") && one.operator().startsWith("="))
-        .map(one -> one.value().replaceAll("^.|.$", ""))
+        .flatMap(query -> QueryFacts.of(query.text()).matchers().stream())
+        .filter(one -> one.selectsBy("job"))
+        .map(Matcher::value)
         .filter(job -> !job.isEmpty())
         .distinct();
   }

@@ -1,9 +1,9 @@
 package dev.panopticon.rules.internal.loader;
 
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlException;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Names;
-import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
@@ -76,7 +76,7 @@ final class CounterParameters {
     if (isOfFailures && CounterReader.MATCHERS.matcher(value).matches()) {
       return Scalar.of(value, place);
     }
-    if (Queries.selectors(value).isEmpty()) {
+    if (QueryFacts.of(value).selectors().isEmpty()) {
       String wanted =
           isOfFailures
               ? "matchers like code=~\"5..\", or a counter of failures"
@@ -87,7 +87,7 @@ final class CounterParameters {
     String matchers = Objects.requireNonNullElse(reference.group(2), "");
     try {
       return Scalar.of(
-          MatcherInserter.insert(withLabels(matchers, written, Names::label), value), place);
+          ParsedQuery.addMatchers(withLabels(matchers, written, Names::label), value), place);
     } catch (PromqlException unusable) {
       refuse(place, "'%s' cannot be used: %s".formatted(name, unusable.getMessage()));
       return written;

@@ -4,12 +4,11 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.internal.promql.Exclusion;
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.core.internal.promql.MatcherInserter;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.ParsedQuery;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.mapping.MappingReader;
-import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
@@ -52,7 +51,7 @@ record ExceptReader(MappingReader fields, Context context) {
         Stream.of("query", "queries")
             .flatMap(key -> check.get(key).stream())
             .flatMap(Node::scalars)
-            .flatMap(query -> ReadMetrics.names(query.text()))
+            .flatMap(query -> QueryFacts.of(query.text()).metrics().stream())
             .toList();
     return isOfWholeJob
         && metrics.contains("up")
@@ -153,11 +152,11 @@ record ExceptReader(MappingReader fields, Context context) {
     if (jobs.isEmpty() || !check.isUp()) {
       return;
     }
-    if (Queries.selectors(check.queries().get(0).text()).stream()
+    if (QueryFacts.of(check.queries().get(0).text()).selectors().stream()
         .limit(1)
         .flatMap(selector -> selector.matchers().stream())
         .filter(one -> one.selectsBy(JOB))
-        .anyMatch(one -> jobs.containsAll(List.of(one.unquotedValue().split("[|]", -1))))) {
+        .anyMatch(one -> jobs.containsAll(List.of(one.value().split("[|]", -1))))) {
       context.report(
           Code.CONFLICT,
           labels()
@@ -185,11 +184,10 @@ record ExceptReader(MappingReader fields, Context context) {
   /** Returns the main selector of a check, for the series with a value that it leaves out. */
   private static Stream<String> selecting(Exclusion.Value value, Check check) {
     String query = check.exclusion().removeFrom(check.queries().get(0).text());
-    return Queries.selectors(query).stream()
+    return QueryFacts.of(query).parsed().stream()
+        .flatMap(parsed -> parsed.selectorTexts().stream())
         .limit(1)
-        .map(
-            one ->
-                MatcherInserter.insert(value.matcher(), query.substring(one.start(), one.end())));
+        .map(first -> ParsedQuery.addMatchers(value.matcher(), first));
   }
 
   private String resolved(String label) {

@@ -1,9 +1,11 @@
 package dev.panopticon.rules.internal.loader;
 
+import dev.panopticon.core.internal.promql.ParsedQuery;
+import dev.panopticon.core.internal.promql.ParsedQuery.Edit;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlLexer;
 import dev.panopticon.core.internal.promql.PromqlLexer.Token;
-import dev.panopticon.core.internal.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.mapping.MappingReader;
@@ -11,6 +13,7 @@ import dev.panopticon.rules.internal.promql.LabelSet;
 import dev.panopticon.rules.internal.schema.Level;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -48,7 +51,8 @@ record HostGroupings(MappingReader check, Context context) {
             .map(by -> by.scalars().anyMatch(one -> one.text().equals("host")))
             .orElse(true);
     return votesByHost
-        && PromqlParser.tryParse(query.text())
+        && QueryFacts.of(query.text())
+            .tree()
             .filter(whole -> !LabelSet.of(whole).has(context.hostLabel()))
             .isPresent();
   }
@@ -58,17 +62,17 @@ record HostGroupings(MappingReader check, Context context) {
    * it.
    */
   private static boolean addsLabel(Query query, String label) {
-    return PromqlParser.tryParse(query.text()).stream()
+    return QueryFacts.of(query.text()).tree().stream()
         .flatMap(whole -> whole.all().stream())
-        .anyMatch(part -> addsLabel(part, query.text(), label));
+        .anyMatch(part -> addsLabel(part, label));
   }
 
-  private static boolean addsLabel(PromqlExpression part, String query, String label) {
+  private static boolean addsLabel(PromqlExpression part, String label) {
     if (part instanceof PromqlExpression.Call call && call.name().equals("label_replace")) {
       List<String> texts =
           call.operands().stream()
               .filter(PromqlExpression.Text.class::isInstance)
-              .map(text -> query.substring(text.start() + 1, text.end() - 1))
+              .map(text -> ((PromqlExpression.Text) text).value())
               .toList();
       return texts.size() > 1 && texts.get(0).equals(label) && texts.get(1).startsWith("$");
     }
@@ -102,19 +106,19 @@ record HostGroupings(MappingReader check, Context context) {
   static Query keep(String hostLabel, Query query) {
     String label = Names.label(hostLabel);
     List<Token> tokens = PromqlLexer.lenientTokens(query.text());
-    StringBuilder text = new StringBuilder(query.text());
+    List<Edit> edits = new ArrayList<>();
     int close = 0;
     for (int i = tokens.size() - 1; i >= 0; i--) {
       Token token = tokens.get(i);
       if (token.is(")")) {
         close = i;
       } else if ((token.isWord("by") || token.isWord("on")) && close > i) {
-        List<String> labels = tokens.subList(i + 1, close).stream().map(Token::text).toList();
-        if (labels.contains(INSTANCE) && !labels.contains(label)) {
-          text.insert(tokens.get(close).start(), ", " + label);
+        List<String> labels = tokens.subList(i + 1, close).stream().map(Token::value).toList();
+        if (labels.contains(INSTANCE) && !labels.contains(hostLabel)) {
+          edits.add(0, Edit.replace(tokens.get(close), ", " + label + ")"));
         }
       }
     }
-    return Query.of(text.toString());
+    return Query.of(ParsedQuery.edit(query.text(), edits));
   }
 }

@@ -1,8 +1,8 @@
 package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlException;
-import dev.panopticon.core.internal.promql.PromqlParser;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.schema.Level;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
@@ -93,7 +93,7 @@ public record InitHints(
   private static String parsed(String text, MappingReader keys, String key) {
     try {
       if (!text.isEmpty()) {
-        PromqlParser.parse(text);
+        ParsedQuery.parse(text);
       }
     } catch (PromqlException wrong) {
       keys.report(

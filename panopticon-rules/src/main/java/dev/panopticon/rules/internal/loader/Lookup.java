@@ -1,10 +1,9 @@
 package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlException;
 import dev.panopticon.core.internal.promql.PromqlExpression;
-import dev.panopticon.core.internal.promql.PromqlParser;
 import dev.panopticon.core.internal.promql.StoreLimits;
 import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.internal.text.Names;
@@ -14,8 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * A query whose result is a set of rows of label values, such as the names of services, or pairs of
@@ -27,9 +24,6 @@ import java.util.regex.Pattern;
  * @param step the distance between the past instants at which a computed query is evaluated
  */
 public record Lookup(Query written, List<String> labels, Duration remember, Duration step) {
-  /** The last arguments of a {@code label_replace} that copies one label to another. */
-  private static final Pattern COPY =
-      Pattern.compile(",\\s*\"(\\w+)\",\\s*\"\\$1\",\\s*\"(\\w+)\",\\s*\"\\(\\.\\+\\)\"\\)");
 
   public Lookup {
     labels = List.copyOf(labels);
@@ -61,8 +55,9 @@ public record Lookup(Query written, List<String> labels, Duration remember, Dura
     }
     String text;
     try {
+      ParsedQuery parsed = ParsedQuery.parse(written.text());
       text =
-          lookingBack(PromqlParser.parse(written.text()), labels.get(0), names)
+          lookingBack(parsed, parsed.root(), labels.get(0), names)
               .map(this::grouped)
               .orElseGet(this::subquery);
     } catch (PromqlException otherDialect) {
@@ -97,37 +92,46 @@ public record Lookup(Query written, List<String> labels, Duration remember, Dura
    * @param label the label that has the names in this part of the query
    * @param known the names to leave out
    */
-  private Optional<String> lookingBack(PromqlExpression part, String label, List<String> known) {
-    String text = written.text();
+  private Optional<String> lookingBack(
+      ParsedQuery query, PromqlExpression part, String label, List<String> known) {
+
     // Without the name of a metric, two series could have the same labels after the function.
     if (part instanceof PromqlExpression.Selector selector && selector.name().isPresent()) {
       String all =
-          "last_over_time(%s[%s])"
-              .formatted(
-                  text.substring(part.start(), part.end()), Durations.printSetting(remember));
+          "last_over_time(%s[%s])".formatted(query.text(part), Durations.printSetting(remember));
       return Optional.of(
           known.isEmpty()
               ? all
-              : MatcherInserter.insert(new LabelMatcher(label, known).negated(), all));
+              : ParsedQuery.addMatchers(new LabelMatcher(label, known).negated(), all));
     }
     if (part instanceof PromqlExpression.Binary or
         && or.operator().equals("or")
         && or.matching().isEmpty()) {
-      Optional<String> right = lookingBack(or.right(), label, known);
-      return lookingBack(or.left(), label, known)
+      Optional<String> right = lookingBack(query, or.right(), label, known);
+      return lookingBack(query, or.left(), label, known)
           .flatMap(left -> right.map(other -> left + " or " + other));
     }
     if (part instanceof PromqlExpression.Call call
         && call.name().equals("label_replace")
         && !call.operands().isEmpty()) {
       PromqlExpression inner = call.operands().get(0);
-      String arguments = text.substring(inner.end(), call.end());
-      Matcher copy = COPY.matcher(arguments);
-      boolean isCopy = copy.matches() && copy.group(1).equals(label);
-      return lookingBack(inner, isCopy ? copy.group(2) : label, isCopy ? known : List.of())
-          .map(series -> "label_replace(" + series + arguments);
+      Optional<String> source = copiedTo(label, call);
+      return lookingBack(query, inner, source.orElse(label), source.isPresent() ? known : List.of())
+          .map(series -> query.with(call, inner, series));
     }
     return Optional.empty();
+  }
+
+  /** Returns the label that a {@code label_replace} copies to another, if that is all it does. */
+  private static Optional<String> copiedTo(String label, PromqlExpression.Call call) {
+    List<String> texts =
+        call.operands().stream()
+            .skip(1)
+            .map(one -> one instanceof PromqlExpression.Text text ? text.value() : "")
+            .toList();
+    return texts.size() == 4 && texts.equals(List.of(label, "$1", texts.get(2), "(.+)"))
+        ? Optional.of(texts.get(2)).filter(Names::isLabel)
+        : Optional.empty();
   }
 
   /** Returns the rows of an answer, sorted. A missing label has the empty string as its value. */

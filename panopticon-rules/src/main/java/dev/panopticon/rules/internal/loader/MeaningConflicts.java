@@ -2,7 +2,7 @@ package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Meaning;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.source.PackHeader;
 import dev.panopticon.rules.problem.Code;
@@ -31,7 +31,7 @@ final class MeaningConflicts {
 
   private static boolean readsContainers(Check check) {
     return check.queries().stream()
-        .flatMap(query -> ReadMetrics.names(query.text()))
+        .flatMap(query -> QueryFacts.of(query.text()).metrics().stream())
         .anyMatch(name -> name.startsWith("container_"));
   }
 

@@ -2,9 +2,9 @@ package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.internal.promql.Matcher;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
@@ -24,7 +24,7 @@ record OwnPods(Map<String, Object> parameters, List<LabelMatcher> where) {
 
   /** Returns whether a query reads metrics of pods or deployments. */
   static boolean areReadBy(String query) {
-    return ReadMetrics.names(query).anyMatch(METRICS.asPredicate());
+    return QueryFacts.of(query).metrics().stream().anyMatch(METRICS.asPredicate());
   }
 
   /** Returns the matchers for one selector. Nodes, claims and Services are joined to the pods. */
@@ -40,7 +40,7 @@ record OwnPods(Map<String, Object> parameters, List<LabelMatcher> where) {
     if (isOfPods) {
       String label =
           metric.startsWith("kube_deployment_") ? Workload.DEPLOYMENT : Conventions.POD_LABEL;
-      List<String> written = selector.matchers().stream().map(Matcher::unquotedLabel).toList();
+      List<String> written = selector.matchers().stream().map(Matcher::label).toList();
       namespace().filter(any -> !written.contains(Conventions.NAMESPACE_LABEL)).ifPresent(all::add);
       pods()
           .filter(any -> !written.contains(label))

@@ -2,9 +2,9 @@ package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.core.internal.promql.MatcherInserter;
-import dev.panopticon.core.internal.promql.PromqlExpression;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.Matcher;
+import dev.panopticon.core.internal.promql.ParsedQuery;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.sample.Query;
@@ -69,9 +69,12 @@ final class PackScopes {
     LabelMatcher namespace =
         where.stream().filter(PackScopes::isNamespace).findFirst().orElse(null);
     String host =
-        ReadMetrics.matchers(written.text()).stream()
-            .filter(one -> one.operator().equals("=~") && one.value().contains("${service_names}"))
-            .map(PromqlExpression.Matcher::label)
+        QueryFacts.of(written.text()).matchers().stream()
+            .filter(
+                one ->
+                    one.operator() == Matcher.Operator.MATCHES
+                        && one.value().contains("${service_names}"))
+            .map(Matcher::writtenLabel)
             .findFirst()
             .orElse(null);
     if (namespace == null || host == null) {
@@ -83,13 +86,13 @@ final class PackScopes {
             + "=~"
             + Names.quoted("[^.]+[.](%s)(%s)?".formatted(namespace.pattern(), CLUSTER_DOMAIN));
     return Query.of(
-        MatcherInserter.insert(local, calls.text())
+        ParsedQuery.addMatchers(local, calls.text())
             + " or "
-            + MatcherInserter.insert(qualified, calls.text()));
+            + ParsedQuery.addMatchers(qualified, calls.text()));
   }
 
   private static boolean reads(Query query, String partOfName) {
-    return ReadMetrics.names(query.text()).anyMatch(name -> name.contains(partOfName));
+    return QueryFacts.of(query.text()).readsNameWith(partOfName);
   }
 
   private static boolean isNamespace(LabelMatcher matcher) {

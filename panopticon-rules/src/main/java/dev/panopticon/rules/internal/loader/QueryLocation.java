@@ -1,9 +1,8 @@
 package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.check.Question.Input;
-import dev.panopticon.core.internal.promql.PromqlLexer;
-import dev.panopticon.core.internal.promql.PromqlLexer.Kind;
-import dev.panopticon.core.internal.promql.PromqlLexer.Token;
+import dev.panopticon.core.internal.promql.QueryFacts;
+import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.yaml.Node;
@@ -63,59 +62,20 @@ public record QueryLocation(Query query, Input input, boolean isFirst, Place pla
 
   /** Returns the metric name if the query is a plain selector, and otherwise the empty string. */
   public String metric() {
-    List<Token> tokens = selectorTokens();
-    if (tokens.isEmpty()) {
-      return "";
-    }
-    return tokens.get(0).is("{") ? name(tokens.get(1)) : tokens.get(0).text();
-  }
-
-  private static String name(Token token) {
-    String text = token.text();
-    return token.kind() == Kind.STRING ? text.substring(1, text.length() - 1) : text;
+    return QueryFacts.of(query.text()).selectedMetric();
   }
 
   /**
    * Returns the labels that the selector matches with {@code =} or {@code =~}, in order, each with
-   * its value or pattern as it is written. The map is empty if {@link #metric()} is empty.
+   * its value or pattern. The map is empty if {@link #metric()} is empty.
    */
   public Map<String, String> wanted() {
     Map<String, String> wanted = new LinkedHashMap<>();
-    List<Token> tokens = selectorTokens();
-    for (int i = 2; i + 2 < tokens.size(); i++) {
-      Token operator = tokens.get(i + 1);
-      Token value = tokens.get(i + 2);
-      if ((tokens.get(i).kind() == Kind.WORD || tokens.get(i).kind() == Kind.STRING)
-          && (operator.is("=") || operator.is("=~"))
-          && value.kind() == Kind.STRING) {
-        wanted.put(name(tokens.get(i)), name(value));
-      }
+    if (!metric().isEmpty()) {
+      QueryFacts.of(query.text()).matchers().stream()
+          .filter(one -> !one.isNegated() && !one.label().equals(Labels.NAME))
+          .forEach(one -> wanted.put(one.label(), one.value()));
     }
     return wanted;
-  }
-
-  /**
-   * Returns the tokens of a name with optional braces, or an empty list for any other query. The
-   * parser is not used, because VictoriaMetrics also allows {@code or} between matchers.
-   */
-  private List<Token> selectorTokens() {
-    List<Token> tokens =
-        PromqlLexer.lenientTokens(query.text()).stream()
-            .filter(token -> !token.text().isBlank())
-            .toList();
-    int last = tokens.size() - 1;
-    boolean isQuoted =
-        last >= 2
-            && tokens.get(0).is("{")
-            && tokens.get(1).kind() == Kind.STRING
-            && !tokens.get(2).isMatchOperator();
-    boolean isSelector =
-        last >= 0
-            && (isQuoted || tokens.get(0).kind() == Kind.WORD)
-            && (last == 0
-                || ((isQuoted || tokens.get(1).is("{"))
-                    && tokens.get(last).is("}")
-                    && tokens.subList(1, last).stream().noneMatch(token -> token.is("}"))));
-    return isSelector ? tokens : List.of();
   }
 }

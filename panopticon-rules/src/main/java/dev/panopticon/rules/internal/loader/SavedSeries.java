@@ -1,11 +1,11 @@
 package dev.panopticon.rules.internal.loader;
 
-import dev.panopticon.core.internal.promql.Constants;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.promql.Answers;
-import dev.panopticon.rules.internal.promql.Queries;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,22 +31,24 @@ public record SavedSeries(Query selector, DoublePredicate filter) {
 
   /** Returns the series behind a query, or empty if the query does more than select and group. */
   static Optional<SavedSeries> of(Query query, List<String> labels) {
-    return Queries.parse(query.text()).flatMap(root -> of(root, query.text(), labels));
+    return QueryFacts.of(query.text())
+        .parsed()
+        .flatMap(parsed -> of(parsed.root(), parsed, labels));
   }
 
-  private static Optional<SavedSeries> of(PromqlExpression part, String text, List<String> labels) {
+  private static Optional<SavedSeries> of(
+      PromqlExpression part, ParsedQuery query, List<String> labels) {
     if (part instanceof PromqlExpression.Selector) {
-      return Optional.of(
-          new SavedSeries(Query.of(text.substring(part.start(), part.end())), value -> true));
+      return Optional.of(new SavedSeries(Query.of(query.text(part)), value -> true));
     }
     if (part instanceof PromqlExpression.Binary or && addsRenamedSeries(or)) {
-      return of(or.left(), text, labels);
+      return of(or.left(), query, labels);
     }
     if (part instanceof PromqlExpression.Binary comparison) {
-      return filter(comparison, text)
+      return filter(comparison)
           .flatMap(
               filter ->
-                  of(comparison.left(), text, labels)
+                  of(comparison.left(), query, labels)
                       .map(inner -> new SavedSeries(inner.selector, inner.filter.and(filter))));
     }
     boolean keepsLabels =
@@ -54,7 +56,7 @@ public record SavedSeries(Query selector, DoublePredicate filter) {
             || part instanceof PromqlExpression.Range
             || (part instanceof PromqlExpression.Call call && keepsLabels(call, labels));
     return keepsLabels && part.operands().size() == 1
-        ? of(part.operands().get(0), text, labels)
+        ? of(part.operands().get(0), query, labels)
         : Optional.empty();
   }
 
@@ -80,8 +82,8 @@ public record SavedSeries(Query selector, DoublePredicate filter) {
   }
 
   /** Of a sum or a rate, a single sample can only tell whether it has ever been above zero. */
-  private static Optional<DoublePredicate> filter(PromqlExpression.Binary comparison, String text) {
-    double limit = Constants.value(comparison.right(), text).orElse(Double.NaN);
+  private static Optional<DoublePredicate> filter(PromqlExpression.Binary comparison) {
+    double limit = comparison.right().constant().orElse(Double.NaN);
     boolean isOfSamples = comparison.left() instanceof PromqlExpression.Selector;
     boolean isAboveZero = comparison.operator().equals(">") && limit == 0;
     if (comparison.isBool() || Double.isNaN(limit) || !(isOfSamples || isAboveZero)) {

@@ -1,11 +1,11 @@
 package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.Matcher;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlException;
-import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
-import dev.panopticon.core.internal.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.promql.StoreLimits;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.sample.Query;
@@ -37,18 +37,14 @@ public record Targets(String selector, String label, String prefix, String suffi
 
   /** Returns the targets, if a query of a template selects {@code up} by the name of a member. */
   static Optional<Targets> of(Query query) {
-    try {
-      if (!(PromqlParser.parse(query.text()) instanceof Selector up)
-          || up.name().filter("up"::equals).isEmpty()) {
-        return Optional.empty();
-      }
-      return up.matchers().stream()
-          .filter(matcher -> matcher.operator().equals("=") && isOfMember(matcher))
-          .findFirst()
-          .map(matcher -> of(up, matcher));
-    } catch (PromqlException otherDialect) {
-      return Optional.empty();
-    }
+    return QueryFacts.of(query.text())
+        .asSelectorOf("up")
+        .flatMap(
+            up ->
+                up.matchers().stream()
+                    .filter(matcher -> matcher.isEquality() && isOfMember(matcher))
+                    .findFirst()
+                    .map(matcher -> of(up, matcher)));
   }
 
   private static Targets of(Selector up, Matcher ofMember) {
@@ -56,26 +52,24 @@ public record Targets(String selector, String label, String prefix, String suffi
         up.matchers().stream()
             .filter(matcher -> !isOfMember(matcher))
             .map(matcher -> "," + matcher.text())
-            .collect(
-                Collectors.joining(
-                    "", "up{" + Names.label(ofMember.unquotedLabel()) + "!=\"\"", "}"));
+            .collect(Collectors.joining("", "up{" + Names.label(ofMember.label()) + "!=\"\"", "}"));
 
-    String value = ofMember.unquotedValue();
+    String value = ofMember.value();
     int name = value.indexOf(ParameterScope.NAME_REFERENCE);
     return new Targets(
         selector,
-        ofMember.unquotedLabel(),
+        ofMember.label(),
         value.substring(0, name),
         value.substring(name + ParameterScope.NAME_REFERENCE.length()));
   }
 
   private static boolean isOfMember(Matcher matcher) {
-    return matcher.unquotedValue().replace("\\", "").contains(ParameterScope.NAME_REFERENCE);
+    return matcher.value().replace("\\", "").contains(ParameterScope.NAME_REFERENCE);
   }
 
   /** Returns whether the list of all targets of a site has these too. */
   public boolean areAmong(List<LabelMatcher> where) {
-    List<String> own = Queries.matchers(Queries.selectors(selector).get(0));
+    List<String> own = QueryFacts.of(selector).selectors().get(0).normalizedMatchers();
     return label.equals("job")
         && Queries.plain(Query.of(selector)).isPresent()
         && where.stream().map(LabelMatcher::toString).allMatch(own::contains);
@@ -112,7 +106,7 @@ public record Targets(String selector, String label, String prefix, String suffi
         List<String> some =
             names.subList(from, Math.min(names.size(), from + StoreLimits.MAX_LISTED));
         LabelMatcher matcher = new LabelMatcher(each.labels().get(0), some);
-        String query = MatcherInserter.insert(List.of(matcher), each.written().text());
+        String query = ParsedQuery.addMatchers(List.of(matcher), each.written().text());
         Lookup hourly = new Lookup(Query.of(query), each.labels(), LOOK_BACK, Duration.ofHours(1));
         queries.add(Query.of(hourly.subquery()));
       }

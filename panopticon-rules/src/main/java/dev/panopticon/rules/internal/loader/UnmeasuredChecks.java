@@ -4,11 +4,10 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Question;
 import dev.panopticon.core.evidence.SwitchedOff;
 import dev.panopticon.core.internal.promql.PromqlExpression;
-import dev.panopticon.core.internal.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.source.SizeBudget;
-import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
@@ -105,7 +104,7 @@ final class UnmeasuredChecks {
   /** Returns the first selector of each part of a query that can have samples by itself. */
   private static Stream<PromqlExpression.Selector> leading(PromqlExpression expression) {
     if (expression instanceof PromqlExpression.Selector selector) {
-      return Stream.of(selector).filter(one -> one.name().filter("up"::equals).isEmpty());
+      return Stream.of(selector).filter(one -> !one.isOf("up"));
     }
     String operator = expression instanceof PromqlExpression.Binary binary ? binary.operator() : "";
     return expression.operands().stream()
@@ -122,11 +121,8 @@ final class UnmeasuredChecks {
    */
   private static Stream<Query> probes(Query query) {
     String text = query.text().strip().replaceAll("(?<!!)=\"\\$\\{name}\"", "!=\"\"");
-    if (Queries.selectors(text).isEmpty()) {
-      return Stream.empty(); // also if it cannot be parsed
-    }
-    return leading(PromqlParser.parse(text))
-        .map(selector -> text.substring(selector.start(), selector.end()))
+    return QueryFacts.of(text).parsed().stream()
+        .flatMap(parsed -> leading(parsed.root()).map(parsed::text))
         .map(selector -> Query.of(selector.equals(text) ? text : "group(" + selector + ")"));
   }
 }

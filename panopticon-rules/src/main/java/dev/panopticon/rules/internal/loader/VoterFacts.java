@@ -6,11 +6,11 @@ import dev.panopticon.core.check.Condition.Limit;
 import dev.panopticon.core.check.Condition.Test;
 import dev.panopticon.core.check.Condition.Truth;
 import dev.panopticon.core.check.Question;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.expression.CompiledTest.Chain;
 import dev.panopticon.rules.internal.expression.CompiledTest.Comparison;
 import dev.panopticon.rules.internal.expression.Expression.Numeric;
-import dev.panopticon.rules.internal.promql.Queries;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +43,7 @@ public final class VoterFacts {
     }
     for (Map.Entry<String, String> fact : VOTERS.entrySet()) {
       if (isBy(check.voters().by(), fact.getValue())
-          && Queries.selects(query, fact.getKey())
+          && QueryFacts.of(query.text()).isSelectorOf(fact.getKey())
           && question.inputs().get(place).maxAge().isEmpty()
           && isMaximumWorst(check, place)) {
         return Optional.of(List.of(INSTANCE, fact.getValue()));

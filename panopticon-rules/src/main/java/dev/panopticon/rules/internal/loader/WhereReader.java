@@ -2,7 +2,7 @@ package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.internal.promql.Exclusion;
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlException;
 import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.core.sample.Labels;
@@ -172,7 +172,7 @@ public record WhereReader(MappingReader fields, Context context) {
       return Optional.of(query);
     }
     Optional<Query> limited =
-        attempt(() -> except.addTo(MatcherInserter.insert(matchers, query.text())), text);
+        attempt(() -> except.addTo(ParsedQuery.addMatchers(matchers, query.text())), text);
     limited.ifPresent(
         one -> context.written().put(one.text(), new WrittenQuery(query.text(), matchers)));
     return limited;
@@ -184,7 +184,8 @@ public record WhereReader(MappingReader fields, Context context) {
     return new QueryTemplate(text, context)
         .build()
         .flatMap(
-            query -> attempt(() -> MatcherInserter.insertEach(pods::matchers, query.text()), text));
+            query ->
+                attempt(() -> ParsedQuery.parse(query.text()).withMatchers(pods::matchers), text));
   }
 
   private Optional<Query> attempt(Supplier<String> insertion, Scalar text) {

@@ -7,7 +7,8 @@ import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Labels;
@@ -211,8 +212,10 @@ public record WorkloadRules(
         (id, proxy) -> {
           String query = proxy.source().map().section(BackendChecks.BACKENDS).text("found-by");
           proxy.component().checks().stream()
-              .filter(check -> check.isUp() && !query.isEmpty() && Queries.parse(query).isPresent())
-              .flatMap(check -> Queries.selectors(check.queries().get(0).text()).stream())
+              .filter(
+                  check ->
+                      check.isUp() && !query.isEmpty() && QueryFacts.of(query).tree().isPresent())
+              .flatMap(check -> QueryFacts.of(check.queries().get(0).text()).selectors().stream())
               .findFirst()
               .ifPresent(
                   up ->
@@ -220,8 +223,8 @@ public record WorkloadRules(
                           id,
                           new Backend.Source(
                               Query.of(
-                                  MatcherInserter.insert(
-                                      String.join(",", Queries.matchers(up)), query)),
+                                  ParsedQuery.addMatchers(
+                                      String.join(",", up.normalizedMatchers()), query)),
                               BackendChecks.labels(proxy))));
         });
     return queries;

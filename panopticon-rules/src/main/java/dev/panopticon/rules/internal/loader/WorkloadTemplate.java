@@ -6,10 +6,10 @@ import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.core.internal.promql.MatcherInserter;
-import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.internal.promql.Matcher;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.internal.traffic.FailedSeries;
@@ -145,7 +145,7 @@ public record WorkloadTemplate(
   private static Sign withLabel(Sign sign, String label) {
     return new Sign(
         sign.selectors().stream()
-            .map(one -> MatcherInserter.insert(Names.label(label) + "!=\"\"", one))
+            .map(one -> ParsedQuery.addMatchers(Names.label(label) + "!=\"\"", one))
             .toList());
   }
 
@@ -201,7 +201,7 @@ public record WorkloadTemplate(
       if (!Queries.isUnnamed(all)) {
         Sign sign =
             new Sign(
-                Queries.selectors(all).stream()
+                QueryFacts.of(all).selectors().stream()
                     .map(counter -> ofAnyJob(counter, own))
                     .distinct()
                     .toList());
@@ -222,12 +222,12 @@ public record WorkloadTemplate(
   }
 
   private static boolean isOwnJob(Matcher matcher) {
-    return matcher.selectsBy("job") && matcher.value().matches("." + WorkloadStandIns.JOB + ".");
+    return matcher.selectsBy("job") && matcher.value().equals(WorkloadStandIns.JOB);
   }
 
   /** Returns whether the first query of a check selects series by a parameter with this value. */
   private static boolean selectsBy(List<String> standIn, Check check) {
-    return ReadMetrics.matchers(check.queries().get(0).text()).stream()
+    return QueryFacts.of(check.queries().get(0).text()).matchers().stream()
         .flatMap(one -> Stream.of(one.value().split("[^A-Z]+", -1)))
         .anyMatch(standIn::contains);
   }
@@ -235,7 +235,7 @@ public record WorkloadTemplate(
   /** Returns whether a check of a template reads what the pods themselves export. */
   private static boolean readsJob(Check check) {
     return check.queries().stream()
-        .flatMap(query -> ReadMetrics.matchers(query.text()).stream())
+        .flatMap(query -> QueryFacts.of(query.text()).matchers().stream())
         .anyMatch(WorkloadTemplate::isOwnJob);
   }
 

@@ -1,6 +1,6 @@
 package dev.panopticon.rules.internal.probe;
 
-import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.internal.promql.Matcher;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.internal.text.Text;
@@ -43,21 +43,22 @@ public final class NearMisses {
     return unmet(selector, series)
         .flatMap(
             matcher ->
-                values(matcher.unquotedLabel(), series).stream()
+                values(matcher.label(), series).stream()
                     .filter(value -> isNear(matcher, value))
                     .map(
                         value ->
                             "the label %s has values such as %s"
-                                .formatted(matcher.label(), Text.visible(Names.quoted(value)))))
+                                .formatted(
+                                    matcher.writtenLabel(), Text.visible(Names.quoted(value)))))
         .findFirst();
   }
 
   /** Returns the alternatives of a pattern such as {@code a|b}, or none for any other matcher. */
   public static List<String> alternatives(Matcher matcher) {
-    if (!matcher.operator().equals("=~") || !matcher.value().contains("|")) {
+    if (matcher.operator() != Matcher.Operator.MATCHES || !matcher.value().contains("|")) {
       return List.of();
     }
-    String list = matcher.unquotedValue().replaceFirst("^\\^?\\((?:\\?:)?(.*)\\)\\$?$", "$1");
+    String list = matcher.value().replaceFirst("^\\^?\\((?:\\?:)?(.*)\\)\\$?$", "$1");
     return list.contains("(") || list.contains("[") ? List.of() : List.of(list.split("\\|", -1));
   }
 
@@ -65,7 +66,7 @@ public final class NearMisses {
    * Returns a message if an alternative matches nothing, and is close to a value that is left out.
    */
   public static Optional<String> ofAlternative(Matcher matcher, List<Labels> series) {
-    List<String> values = values(matcher.unquotedLabel(), series);
+    List<String> values = values(matcher.label(), series);
     return alternatives(matcher).stream()
         .filter(wanted -> !values.contains(wanted))
         .flatMap(
@@ -77,18 +78,17 @@ public final class NearMisses {
                         value ->
                             "no series has %s=%s; did you mean %s, which the pattern leaves out?"
                                 .formatted(
-                                    matcher.label(), Names.quoted(wanted), Names.quoted(value))))
+                                    matcher.writtenLabel(),
+                                    Names.quoted(wanted),
+                                    Names.quoted(value))))
         .map(Text::visible)
         .findFirst();
   }
 
   /** Returns the matchers of a selector that none of the series meets. */
   public static Stream<Matcher> unmet(Selector selector, List<Labels> series) {
-    return selector.matchers().stream()
-        .filter(one -> !one.isMetricName() && !one.label().equals(Labels.NAME))
-        .filter(
-            one ->
-                !matchesAny(one, series.stream().map(labels -> labels.value(one.unquotedLabel()))));
+    return selector.labelMatchers().stream()
+        .filter(one -> !matchesAny(one, series.stream().map(labels -> labels.value(one.label()))));
   }
 
   /** Returns the values that some series have for a label, in order. */
@@ -106,13 +106,13 @@ public final class NearMisses {
         .map(
             plain ->
                 values.anyMatch(
-                    value -> plain.matches(Labels.of("m").with(matcher.unquotedLabel(), value))))
+                    value -> plain.matches(Labels.of("m").with(matcher.label(), value))))
         .orElse(true);
   }
 
   private static boolean isNear(Matcher matcher, String value) {
-    String wanted = matcher.unquotedValue();
-    if (!matcher.operator().startsWith("=") || wanted.isEmpty()) {
+    String wanted = matcher.value();
+    if (matcher.isNegated() || wanted.isEmpty()) {
       return false;
     }
     if (value.matches("[1-5]\\d\\d") && matcher.label().matches(".*(code|status)")) {
@@ -121,7 +121,8 @@ public final class NearMisses {
     }
     // A regular expression must match the whole value, and is no pattern of a shell.
     boolean isPattern =
-        wanted.endsWith("*") || (matcher.operator().equals("=~") && !wanted.contains("|"));
+        wanted.endsWith("*")
+            || (matcher.operator() == Matcher.Operator.MATCHES && !wanted.contains("|"));
     return isTypo(wanted, value)
         || (isPattern && value.startsWith(wanted.replaceAll("^\\^|\\*$", "")));
   }

@@ -2,14 +2,16 @@ package dev.panopticon.rules.internal.probe;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Question.Input;
+import dev.panopticon.core.internal.promql.Matcher;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlException;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlExpression.Binary;
 import dev.panopticon.core.internal.promql.PromqlExpression.Call;
-import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
 import dev.panopticon.core.internal.promql.PromqlExpression.Parentheses;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
-import dev.panopticon.core.internal.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.QueryFacts;
+import dev.panopticon.core.internal.promql.Span;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.internal.traffic.LatencyRule;
 import dev.panopticon.core.internal.traffic.Window;
@@ -18,7 +20,6 @@ import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.internal.promql.Answers;
-import dev.panopticon.rules.internal.promql.Queries;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -65,7 +66,11 @@ public final class NoData {
     }
 
     String text() {
-      return query.text().substring(expression.start(), expression.end());
+      return text(expression);
+    }
+
+    String text(Span part) {
+      return QueryFacts.of(query.text()).parsed().orElseThrow().text(part);
     }
   }
 
@@ -181,7 +186,7 @@ public final class NoData {
   private List<Part> parse(Input input) {
     try {
       return input.alternatives().stream()
-          .map(query -> new Part(query, PromqlParser.parse(query.text())))
+          .map(query -> new Part(query, ParsedQuery.parse(query.text()).root()))
           .filter(part -> !isFallback(part))
           .toList();
     } catch (PromqlException unreadable) {
@@ -203,7 +208,7 @@ public final class NoData {
       }
       return isFallback(part.to(binary.left())) && isFallback(part.to(binary.right()));
     }
-    return Queries.selectors(part.expression()).stream()
+    return part.expression().selectors().stream()
         .allMatch(selector -> !isExact && PRESENCE.contains(selector.name().orElse("")));
   }
 
@@ -230,13 +235,13 @@ public final class NoData {
 
   private Stream<Part> selectors(Input input) {
     return alternatives(input).stream()
-        .flatMap(query -> Queries.selectors(query.expression()).stream().map(query::to));
+        .flatMap(query -> query.expression().selectors().stream().map(query::to));
   }
 
   private boolean hasFixedLabel(Input input) {
     return selectors(input)
         .flatMap(part -> ((Selector) part.expression()).matchers().stream())
-        .anyMatch(matcher -> FIXED_LABELS.contains(matcher.unquotedLabel()));
+        .anyMatch(matcher -> FIXED_LABELS.contains(matcher.label()));
   }
 
   /** Returns the dead selectors of some alternatives, or none if one alternative is alive. */
@@ -272,7 +277,7 @@ public final class NoData {
         ? dead
         : operands.stream()
             .filter(this::isFallback)
-            .flatMap(one -> Queries.selectors(one.expression()).stream().map(one::to))
+            .flatMap(one -> one.expression().selectors().stream().map(one::to))
             .filter(one -> unseen.contains(probe(one)))
             .toList();
   }
@@ -282,12 +287,9 @@ public final class NoData {
     Selector selector = (Selector) part.expression();
     List<String> matchers = new ArrayList<>();
     for (Matcher matcher : selector.matchers()) {
-      String label = matcher.unquotedLabel();
-      if (matcher.isMetricName()
-          || label.matches("__name__|job")
-          || FIXED_LABELS.contains(label)
-          || isScope.test(label)) {
-        matchers.add(part.query().text().substring(matcher.start(), matcher.end()));
+      String label = matcher.label();
+      if (label.matches("__name__|job") || FIXED_LABELS.contains(label) || isScope.test(label)) {
+        matchers.add(part.text(matcher));
       } else if (needsLabel(matcher) && !label.matches(OF_FAILURES)) {
         matchers.add(Names.label(label) + "!=\"\"");
       }
@@ -296,10 +298,10 @@ public final class NoData {
   }
 
   private static boolean needsLabel(Matcher matcher) {
-    String value = matcher.unquotedValue();
+    String value = matcher.value();
     return switch (matcher.operator()) {
-      case "=" -> !value.isEmpty();
-      case "=~" -> !value.matches("|\\|.*|.*[|*?)]");
+      case EQUAL -> !value.isEmpty();
+      case MATCHES -> !value.matches("|\\|.*|.*[|*?)]");
       default -> value.isEmpty();
     };
   }

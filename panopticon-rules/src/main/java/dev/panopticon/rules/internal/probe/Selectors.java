@@ -1,6 +1,7 @@
 package dev.panopticon.rules.internal.probe;
 
-import dev.panopticon.rules.internal.promql.Queries;
+import dev.panopticon.core.internal.promql.ParsedQuery;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -10,9 +11,7 @@ public final class Selectors {
 
   /** Returns the text of each selector; none if the query cannot be read. */
   public static List<String> in(String query) {
-    return Queries.selectors(query).stream()
-        .map(selector -> query.substring(selector.start(), selector.end()))
-        .toList();
+    return QueryFacts.of(query).parsed().map(ParsedQuery::selectorTexts).orElse(List.of());
   }
 
   /**

@@ -1,10 +1,10 @@
 package dev.panopticon.rules.internal.promql;
 
-import dev.panopticon.core.internal.lazy.WeakCache;
 import dev.panopticon.core.internal.promql.Precedence;
 import dev.panopticon.core.internal.promql.PromqlLexer;
 import dev.panopticon.core.internal.promql.PromqlLexer.Kind;
 import dev.panopticon.core.internal.promql.PromqlLexer.Token;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.rules.internal.promql.PromqlHint.QueryForms;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -31,12 +31,17 @@ public record PromqlMistake(String message, int offset, int length, String inste
       Set.of("and", "or", "unless", "bool", "on", "ignoring", "by", "without", "offset");
 
   /** A query of a pack is read once for each component that uses the pack. */
-  private static final WeakCache<String, Optional<PromqlMistake>> KNOWN = new WeakCache<>();
+  private record Found(Optional<PromqlMistake> mistake) {}
 
   /** Returns the first mistake in a query as it is written in a rule file, with its parameters. */
   public static Optional<PromqlMistake> in(String query) {
-    return KNOWN.get(
-        query, text -> new Search(text).first().map(mistake -> mistake.withRepairOf(text)));
+    QueryFacts facts = QueryFacts.of(query);
+    String text = facts.text();
+    return facts
+        .derived(
+            Found.class,
+            () -> new Found(new Search(text).first().map(mistake -> mistake.withRepairOf(text))))
+        .mistake();
   }
 
   static PromqlMistake spanning(Token first, Token last, String message, String instead) {

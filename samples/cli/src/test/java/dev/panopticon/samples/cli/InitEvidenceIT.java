@@ -3,7 +3,7 @@ package dev.panopticon.samples.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.prometheus.PrometheusSource;
@@ -44,7 +44,9 @@ class InitEvidenceIT {
   private static final Path RESOURCES = Path.of("src/test/resources");
   private static final Catalogue PACKS = Catalogue.read();
   private static final Set<String> TYPICAL_METRICS =
-      PACKS.ofSystems().stream().flatMap(ReadMetrics::names).collect(Collectors.toSet());
+      PACKS.ofSystems().stream()
+          .flatMap(one -> QueryFacts.of(one).metrics().stream())
+          .collect(Collectors.toSet());
 
   @TempDir private Path folder;
   private ServerProcess prometheus;

@@ -6,7 +6,7 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.evidence.Kind;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
@@ -333,7 +333,7 @@ class InitPacksIT {
   void init_withoutTheMetricThatFindsAPack_findsItByAnother(String pack) throws Exception {
     Pack rules = PACKS.named(pack.replace(".yaml", "")).orElseThrow();
 
-    List<String> usual = ReadMetrics.names(rules.selectors().get(0)).toList();
+    List<String> usual = QueryFacts.of(rules.selectors().get(0)).metrics().stream().toList();
     send(
         "cut-" + pack,
         samples(pack).stream().filter(one -> !usual.contains(one.labels().metric())).toList());

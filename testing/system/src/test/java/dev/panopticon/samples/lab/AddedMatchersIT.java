@@ -3,10 +3,9 @@ package dev.panopticon.samples.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.core.internal.promql.MatcherInserter;
-import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.internal.promql.Matcher;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
-import dev.panopticon.core.internal.promql.PromqlParser;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
@@ -61,7 +60,7 @@ class AddedMatchersIT {
       for (String query : new LinkedHashSet<>(queries)) {
         Set<String> wanted = ask(east, query);
         assertThat(wanted).as(query).doesNotContain(FAILED);
-        assertThat(ask(both, MatcherInserter.insert(List.of(EAST), query)))
+        assertThat(ask(both, ParsedQuery.addMatchers(List.of(EAST), query)))
             .as(query)
             .isEqualTo(wanted);
         different += ask(both, query).equals(wanted) ? 0 : 1;
@@ -74,7 +73,7 @@ class AddedMatchersIT {
   private static Set<String> series(List<String> queries) {
     Set<String> series = new TreeSet<>();
     for (String query : queries) {
-      PromqlParser.parse(query).all().stream()
+      ParsedQuery.parse(query).root().all().stream()
           .filter(Selector.class::isInstance)
           .map(Selector.class::cast)
           .filter(selector -> selector.metric().isPresent())
@@ -87,8 +86,8 @@ class AddedMatchersIT {
     Map<String, String> labels = new TreeMap<>(Map.of("job", "\"node\"", "le", "\"1\""));
     selector.braces().stream()
         .flatMap(braces -> braces.matchers().stream())
-        .filter(matcher -> !matcher.operator().startsWith("!"))
-        .forEach(matcher -> labels.put(matcher.label(), value(matcher)));
+        .filter(matcher -> !matcher.isNegated() && !matcher.isQuotedName())
+        .forEach(matcher -> labels.put(matcher.writtenLabel(), value(matcher)));
     return labels.entrySet().stream()
         .map(label -> label.getKey() + "=" + label.getValue() + ",")
         .collect(Collectors.joining());
@@ -96,9 +95,11 @@ class AddedMatchersIT {
 
   /** Returns a value that a matcher of the list selects, in double quotes. */
   private static String value(Matcher matcher) {
-    String text = matcher.value().substring(1, matcher.value().length() - 1);
+    String text = matcher.writtenValue().substring(1, matcher.writtenValue().length() - 1);
     return '"'
-        + (matcher.operator().equals("=~") ? text.replace('.', '0').split("\\|")[0] : text)
+        + (matcher.operator() == Matcher.Operator.MATCHES
+            ? text.replace('.', '0').split("\\|")[0]
+            : text)
         + '"';
   }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
@@ -159,7 +159,7 @@ class MergedQueriesIT {
       String renamed =
           query.text().replaceAll("(\\bjob=~?\"|=~\"\\((?=\\w+\\|\\)))([\\w-]+)", "$1$2" + suffix);
       return new Query(
-          MatcherInserter.insert(List.of(new LabelMatcher("cluster", List.of(cluster))), renamed),
+          ParsedQuery.addMatchers(List.of(new LabelMatcher("cluster", List.of(cluster))), renamed),
           query.isTimed());
     }
   }

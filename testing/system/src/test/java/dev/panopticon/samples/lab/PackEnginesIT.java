@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ComponentStatus;
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.StoredForms;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
@@ -436,7 +436,7 @@ class PackEnginesIT {
   private static Snapshot fetch(ServerProcess server, String example, Collection<Query> queries) {
     Map<Query, Query> limited = new LinkedHashMap<>();
     for (Query query : queries) {
-      String text = MatcherInserter.insert("example=\"" + example + "\"", query.text());
+      String text = ParsedQuery.addMatchers("example=\"" + example + "\"", query.text());
       limited.put(query, Query.of(text));
     }
     Snapshot snapshot = fetch(server, limited.values());

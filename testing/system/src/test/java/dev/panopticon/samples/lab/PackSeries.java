@@ -1,8 +1,8 @@
 package dev.panopticon.samples.lab;
 
-import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
+import dev.panopticon.core.internal.promql.Matcher;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
-import dev.panopticon.core.internal.promql.PromqlParser;
 import dev.panopticon.core.sample.Query;
 import java.util.Collection;
 import java.util.List;
@@ -21,7 +21,7 @@ record PackSeries(String name, Map<String, String> labels) {
   /** Returns one series for each selector for which one is known, without the label {@code le}. */
   static List<PackSeries> of(Collection<Query> queries) {
     return queries.stream()
-        .flatMap(query -> PromqlParser.parse(query.text()).all().stream())
+        .flatMap(query -> ParsedQuery.parse(query.text()).root().all().stream())
         .filter(Selector.class::isInstance)
         .map(Selector.class::cast)
         .flatMap(PackSeries::of)
@@ -32,13 +32,13 @@ record PackSeries(String name, Map<String, String> labels) {
   private static Stream<PackSeries> of(Selector selector) {
     Map<String, String> labels = new TreeMap<>();
     for (Matcher matcher : selector.matchers()) {
-      String value = matcher.unquotedValue();
+      String value = matcher.value();
       switch (matcher.operator()) {
-        case "=" -> labels.put(matcher.label(), value);
-        case "=~" ->
+        case EQUAL -> labels.put(matcher.label(), value);
+        case MATCHES ->
             labels.merge(
                 matcher.label(), example(value), (old, other) -> old.matches(value) ? old : other);
-        case "!=" ->
+        case NOT_EQUAL ->
             labels.putIfAbsent(matcher.label(), TARGET.getOrDefault(matcher.label(), "other"));
         default -> {}
       }

@@ -1,11 +1,11 @@
 package dev.panopticon.samples.lab;
 
+import dev.panopticon.core.internal.promql.Matcher;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlExpression.Binary;
 import dev.panopticon.core.internal.promql.PromqlExpression.Call;
-import dev.panopticon.core.internal.promql.PromqlExpression.Matcher;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
-import dev.panopticon.core.internal.promql.PromqlParser;
 import dev.panopticon.core.sample.Query;
 import java.util.Collection;
 import java.util.HashMap;
@@ -29,7 +29,7 @@ final class SelectedSeries {
     Map<String, Set<String>> usedLabels = new HashMap<>();
     Map<Selector, String> selectors = new LinkedHashMap<>();
     for (Query query : queries) {
-      List<PromqlExpression> parts = PromqlParser.parse(query.text()).all();
+      List<PromqlExpression> parts = ParsedQuery.parse(query.text()).root().all();
       List<String> labels = parts.stream().flatMap(part -> labels(part, query.text())).toList();
       for (PromqlExpression part : parts) {
         if (part instanceof Selector selector && selector.name().isPresent()) {
@@ -69,13 +69,13 @@ final class SelectedSeries {
 
   private static void satisfy(Matcher matcher, Map<String, String> labels, String value) {
     String label = matcher.label();
-    String text = matcher.unquotedValue();
+    String text = matcher.value();
     String current = labels.getOrDefault(label, "");
     switch (matcher.operator()) {
-      case "=" -> labels.put(label, text);
-      case "=~" ->
+      case EQUAL -> labels.put(label, text);
+      case MATCHES ->
           labels.put(label, !current.isEmpty() && current.matches(text) ? current : example(text));
-      case "!=" -> labels.put(label, current.equals(text) ? value : current);
+      case NOT_EQUAL -> labels.put(label, current.equals(text) ? value : current);
       default -> labels.put(label, current.matches(text) ? value : current);
     }
   }

@@ -1,6 +1,8 @@
 package dev.panopticon.rules.internal.draft.choose;
 
 import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.internal.promql.Matcher;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
@@ -76,9 +78,12 @@ record Counters(Site site) {
   private static boolean readsRoute(Pack known, ServiceCounter counter) {
     return !counter.route().isEmpty()
         && known.countersOf(counter.metric().name()).stream()
-            .flatMap(text -> Queries.selectors(text).stream())
+            .flatMap(text -> QueryFacts.of(text).selectors().stream())
             .flatMap(one -> one.matchers().stream())
-            .anyMatch(one -> one.label().equals(counter.route()) && one.operator().equals("!~"));
+            .anyMatch(
+                one ->
+                    one.label().equals(counter.route())
+                        && one.operator() == Matcher.Operator.NOT_MATCHES);
   }
 
   /** Returns whether a job's known counter has had only probes, while another one has had work. */

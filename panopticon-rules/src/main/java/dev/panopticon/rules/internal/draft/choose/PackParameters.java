@@ -1,7 +1,7 @@
 package dev.panopticon.rules.internal.draft.choose;
 
 import dev.panopticon.core.evidence.Kind;
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.rules.internal.counter.Shapes;
 import dev.panopticon.rules.internal.draft.pack.Pack;
@@ -221,7 +221,7 @@ record PackParameters(Site site, List<Part> all) {
     List<Job> named = namedJobs(part);
     return named.size() == 1
             && (!named.get(0).where().isEmpty() || !part.packs().get(0).selectsJob())
-        ? MatcherInserter.insert(named.get(0).matchers(), query)
+        ? ParsedQuery.addMatchers(named.get(0).matchers(), query)
         : inItsNamespace(part, query);
   }
 
@@ -232,7 +232,7 @@ record PackParameters(Site site, List<Part> all) {
   private String inItsNamespace(Part part, String count) {
     return Target.common(site.targets(namedJobs(part)), one -> one.labels().value("namespace"))
         .filter(any -> part.kind() == Kind.STORE && site.arePods(part.jobs()))
-        .map(namespace -> MatcherInserter.insert("namespace=" + Names.quoted(namespace), count))
+        .map(namespace -> ParsedQuery.addMatchers("namespace=" + Names.quoted(namespace), count))
         .orElse(count);
   }
 

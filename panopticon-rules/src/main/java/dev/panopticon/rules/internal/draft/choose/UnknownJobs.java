@@ -1,6 +1,7 @@
 package dev.panopticon.rules.internal.draft.choose;
 
 import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.rules.internal.counter.Shapes;
 import dev.panopticon.rules.internal.draft.part.Draft;
 import dev.panopticon.rules.internal.draft.part.Part;
@@ -10,7 +11,6 @@ import dev.panopticon.rules.internal.draft.part.Value;
 import dev.panopticon.rules.internal.draft.site.Site;
 import dev.panopticon.rules.internal.inventory.Job;
 import dev.panopticon.rules.internal.inventory.Target;
-import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.words.Ids;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -95,7 +95,7 @@ final class UnknownJobs {
       return part.withKey("jobs", Value.name(job.label()))
           .withCheckKey("up", "combine", ALL_OR_ANY.because("one instance is enough to serve"));
     }
-    String metric = Queries.selectors(job.presence()).get(0).name().orElseThrow();
+    String metric = QueryFacts.of(job.presence()).selectors().get(0).name().orElseThrow();
     return job.usesGateway()
         ? part
         : part.withPack(

@@ -2,7 +2,7 @@ package dev.panopticon.rules.internal.draft.choose;
 
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Workload;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.rules.internal.draft.pack.Pack;
 import dev.panopticon.rules.internal.draft.pack.Pack.Parameter;
@@ -164,8 +164,7 @@ final class Workloads {
   private Part withoutNodeCount(Part part) {
     Optional<String> nodes =
         part.parameter(
-                one ->
-                    !one.isJob() && !ReadMetrics.named("kube_node_info", one.foundBy()).isEmpty())
+                one -> !one.isJob() && QueryFacts.of(one.foundBy()).readsNameWith("kube_node_info"))
             .map(Parameter::name);
     if (nodes.isPresent()) {
       return part.size().parameters().contains(nodes.get())

@@ -3,6 +3,7 @@ package dev.panopticon.rules.internal.draft.compare;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.draft.compare.WrittenPart.JobSelector;
 import dev.panopticon.rules.internal.draft.pack.Pack;
@@ -11,7 +12,6 @@ import dev.panopticon.rules.internal.draft.part.Part;
 import dev.panopticon.rules.internal.draft.split.SharedJobs;
 import dev.panopticon.rules.internal.inventory.Job;
 import dev.panopticon.rules.internal.inventory.Target;
-import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.words.Ids;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -219,10 +219,7 @@ final class Counterparts {
         .flatMap(component -> component.checks().stream())
         .filter(
             check ->
-                !isOptional
-                    || check.queries().stream()
-                        .anyMatch(
-                            one -> selecting(matcher, one).anyMatch(Counterparts::isLeadingUp)))
+                !isOptional || check.queries().stream().anyMatch(one -> startsWithUp(matcher, one)))
         .map(check -> check.question().inputs().get(0).alternatives())
         .anyMatch(
             queries ->
@@ -232,12 +229,16 @@ final class Counterparts {
 
   /** Returns the selectors of a query that have a matcher. */
   private static Stream<PromqlExpression.Selector> selecting(String matcher, Query query) {
-    return Queries.selectors(query.text()).stream()
-        .filter(one -> Queries.matchers(one).contains(matcher));
+    return QueryFacts.of(query.text()).selectors().stream()
+        .filter(one -> one.normalizedMatchers().contains(matcher));
   }
 
-  private static boolean isLeadingUp(PromqlExpression.Selector selector) {
-    return selector.start() == 0 && selector.name().equals(Optional.of(Job.UP));
+  private static boolean startsWithUp(String matcher, Query query) {
+    QueryFacts facts = QueryFacts.of(query.text());
+    return facts.startsWith(Job.UP)
+        && facts.selectors().stream()
+            .limit(1)
+            .anyMatch(up -> up.normalizedMatchers().contains(matcher));
   }
 
   /**

@@ -4,8 +4,7 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.core.internal.promql.PromqlExpression;
-import dev.panopticon.core.internal.promql.PromqlParser;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Selector;
 import dev.panopticon.rules.internal.discovery.Discoveries;
@@ -24,7 +23,6 @@ import dev.panopticon.rules.internal.loader.JobScope;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.LoadedCluster.WrittenQuery;
-import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
@@ -180,7 +178,7 @@ final class WrittenFileReader {
         old.checks().stream()
             .filter(one -> one.isRequestCheck() && one.check().id().matches("(service-)?requests"))
             .flatMap(one -> one.check().queries().stream())
-            .flatMap(query -> Queries.selectors(query.text()).stream())
+            .flatMap(query -> QueryFacts.of(query.text()).selectors().stream())
             .flatMap(selector -> selector.name().stream())
             .filter(name -> !name.equals(Job.UP))
             .distinct()
@@ -234,11 +232,7 @@ final class WrittenFileReader {
   }
 
   private static Stream<String> jobMatchers(Query query) {
-    return PromqlParser.parse(query.text()).all().stream()
-        .filter(PromqlExpression.Selector.class::isInstance)
-        .flatMap(selector -> ((PromqlExpression.Selector) selector).matchers().stream())
-        .filter(matcher -> matcher.label().equals("job") && !matcher.operator().startsWith("!"))
-        .map(matcher -> "job" + matcher.operator() + matcher.value());
+    return QueryFacts.of(query.text()).jobMatchers().stream();
   }
 
   /** Returns the matchers by which {@code where} limits a query to a part of a shared job. */

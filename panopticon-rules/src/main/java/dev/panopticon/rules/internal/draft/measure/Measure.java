@@ -1,6 +1,6 @@
 package dev.panopticon.rules.internal.draft.measure;
 
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.rules.internal.draft.part.Draft;
 import dev.panopticon.rules.internal.draft.part.Part;
@@ -43,7 +43,7 @@ public final class Measure {
     return site.hasRequests(job)
         && site.applications()
             .counter(job)
-            .map(one -> MatcherInserter.insert(job.matchers(), query.formatted(one.selector())))
+            .map(one -> ParsedQuery.addMatchers(job.matchers(), query.formatted(one.selector())))
             .flatMap(server::tryToAsk)
             .orElse(List.of())
             .isEmpty();
@@ -53,7 +53,7 @@ public final class Measure {
   public static boolean lacksAll(ServerQueries server, Job job, List<String> metrics) {
     List<String> queries =
         metrics.stream()
-            .map(name -> MatcherInserter.insert(job.matchers(), Names.selector(name)))
+            .map(name -> ParsedQuery.addMatchers(job.matchers(), Names.selector(name)))
             .map("count(last_over_time(%s[5m]))"::formatted)
             .toList();
     return server.tryToAsk(queries).filter(List::isEmpty).isPresent();

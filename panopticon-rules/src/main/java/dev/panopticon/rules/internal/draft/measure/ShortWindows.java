@@ -1,6 +1,6 @@
 package dev.panopticon.rules.internal.draft.measure;
 
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.rules.internal.draft.pack.Pack;
 import dev.panopticon.rules.internal.draft.part.Draft;
@@ -75,7 +75,7 @@ final class ShortWindows {
         .forEach(job -> intervals.put(job.label(), USUAL_PUSH_SECONDS));
     for (List<Job> alike : jobs.stream().collect(Collectors.groupingBy(Job::presence)).values()) {
       List<String> labels = Job.labels(alike);
-      String series = MatcherInserter.insert(Job.among(labels), alike.get(0).presence());
+      String series = ParsedQuery.addMatchers(Job.among(labels), alike.get(0).presence());
       server.ask(INTERVALS.formatted(Selectors.wrapEach(series, GAP))).stream()
           .filter(sample -> labels.contains(sample.labels().value("job")))
           .forEach(

@@ -2,7 +2,7 @@ package dev.panopticon.rules.internal.draft.measure;
 
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.rules.internal.draft.part.Count;
 import dev.panopticon.rules.internal.draft.part.Draft;
@@ -54,7 +54,7 @@ public final class Sizes {
             .toList();
     return retired.isEmpty()
         ? count.query()
-        : MatcherInserter.insert(new LabelMatcher("instance", retired).negated(), count.query());
+        : ParsedQuery.addMatchers(new LabelMatcher("instance", retired).negated(), count.query());
   }
 
   private static Stream<String> withPast(String query) {

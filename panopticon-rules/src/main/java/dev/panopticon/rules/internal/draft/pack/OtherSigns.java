@@ -1,8 +1,9 @@
 package dev.panopticon.rules.internal.draft.pack;
 
 import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.internal.promql.Matcher;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
-import dev.panopticon.rules.internal.promql.Queries;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -77,7 +78,7 @@ public final class OtherSigns {
             candidates(pack, job)
                 .filter(one -> !collected.contains(usual) && counts.test(pack, one))
                 .toList();
-        for (Selector selector : Queries.selectors(usual)) {
+        for (Selector selector : QueryFacts.of(usual).selectors()) {
           Stream.concat(withEmptyLabel(selector), inPlaceOf(selector, usual, pack, metrics))
               .forEach(one -> signs.computeIfAbsent(usual, key -> new TreeSet<>()).add(one));
         }
@@ -110,12 +111,8 @@ public final class OtherSigns {
   /** A matcher still applies if its label is empty, as {@code redis_mode} is for Valkey. */
   private static Stream<String> withEmptyLabel(Selector selector) {
     return selector.matchers().stream()
-        .filter(
-            one ->
-                selector.matchers().size() == 1
-                    && one.operator().equals("=")
-                    && !one.isMetricName())
-        .map(one -> "%s{%s=\"\"}".formatted(selector.name().orElse(""), one.label()));
+        .filter(one -> selector.matchers().size() == 1 && one.isEquality() && !one.isQuotedName())
+        .map(one -> "%s{%s=\"\"}".formatted(selector.name().orElse(""), one.writtenLabel()));
   }
 
   /**
@@ -143,7 +140,7 @@ public final class OtherSigns {
 
   /** Any of these metrics shows another program if its labels differ, as in a sidecar of Istio. */
   private static Stream<String> withSameLabels(Selector selector, String alternatives) {
-    return Queries.selectors(alternatives).stream()
+    return QueryFacts.of(alternatives).selectors().stream()
         .filter(one -> labels(one).equals(labels(selector)))
         .map(one -> one.name().orElse(""));
   }
@@ -156,8 +153,8 @@ public final class OtherSigns {
   private static String absentLabels(Selector selector) {
     List<String> matchers =
         selector.matchers().stream()
-            .filter(one -> one.operator().equals("=") && one.value().equals("\"\""))
-            .map(one -> one.label() + "=" + one.value())
+            .filter(one -> one.isEquality() && one.value().isEmpty())
+            .map(Matcher::normalized)
             .toList();
     return matchers.isEmpty() ? "" : "{" + String.join(",", matchers) + "}";
   }

@@ -1,11 +1,12 @@
 package dev.panopticon.rules.internal.draft.pack;
 
+import dev.panopticon.core.internal.promql.Matcher;
 import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.rules.internal.draft.pack.Pack.Parameter;
 import dev.panopticon.rules.internal.loader.Extensions;
 import dev.panopticon.rules.internal.loader.InitHints;
 import dev.panopticon.rules.internal.loader.source.Packs;
-import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
@@ -96,7 +97,7 @@ final class PackReader {
     }
     Map<String, List<String>> byMetric = new TreeMap<>();
     for (String text : counters) {
-      Queries.selectors(text).stream()
+      QueryFacts.of(text).selectors().stream()
           .findFirst()
           .filter(one -> one.braces().isPresent())
           .flatMap(PromqlExpression.Selector::name)
@@ -122,15 +123,10 @@ final class PackReader {
                 check ->
                     Stream.of("query", "queries", "requests")
                         .flatMap(key -> names(check, key).stream()))
-            .flatMap(query -> Queries.selectors(query).stream())
+            .flatMap(query -> QueryFacts.of(query).selectors().stream())
             .toList();
     for (PromqlExpression.Selector selector : selectors) {
-      String job =
-          selector.matchers().stream()
-              .filter(one -> one.selectsBy("job"))
-              .map(one -> one.value().replaceAll("^.|.$", ""))
-              .findFirst()
-              .orElse("");
+      String job = selector.jobs().stream().map(Matcher::value).findFirst().orElse("");
       selector.name().ifPresent(byJob.computeIfAbsent(job, key -> new TreeSet<>())::add);
     }
     return byJob;
@@ -143,9 +139,9 @@ final class PackReader {
     return node instanceof Sequence list
         ? list.items().stream().anyMatch(PackReader::selectsJob)
         : node instanceof Scalar text
-            && Queries.selectors(text.text()).stream()
+            && QueryFacts.of(text.text()).selectors().stream()
                 .flatMap(one -> one.matchers().stream())
-                .anyMatch(one -> one.label().equals("job") && one.operator().startsWith("="));
+                .anyMatch(one -> one.selectsBy("job"));
   }
 
   private static List<String> checksWith(Mapping file, Predicate<Mapping> condition) {

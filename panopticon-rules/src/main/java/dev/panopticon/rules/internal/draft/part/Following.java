@@ -4,7 +4,7 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.evidence.Kind;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.rules.internal.counter.ServiceCounter;
 import dev.panopticon.rules.internal.draft.site.Site;
 import dev.panopticon.rules.internal.inventory.Target;
@@ -57,13 +57,15 @@ public record Following(
     /** Returns whether a discovered cluster lacks its checks, although it has its workload. */
     public boolean isUnrated(Cluster cluster) {
       List<String> metrics =
-          part.packs().get(0).selectors().stream().flatMap(ReadMetrics::names).toList();
+          part.packs().get(0).selectors().stream()
+              .flatMap(one -> QueryFacts.of(one).metrics().stream())
+              .toList();
       return member(workload, cluster)
           .filter(
               member ->
                   member.checks().stream()
                       .flatMap(check -> check.queries().stream())
-                      .flatMap(query -> ReadMetrics.names(query.text()))
+                      .flatMap(query -> QueryFacts.of(query.text()).metrics().stream())
                       .noneMatch(metrics::contains))
           .isPresent();
     }
@@ -111,7 +113,7 @@ public record Following(
                     checks.stream()
                         .filter(check -> !check.id().equals("callers"))
                         .flatMap(check -> check.queries().stream())
-                        .anyMatch(query -> !ReadMetrics.named(metric, query.text()).isEmpty()));
+                        .anyMatch(query -> QueryFacts.of(query.text()).readsNameWith(metric)));
   }
 
   /** Returns the counters that a part reads: those in its parameters, and those in its packs. */

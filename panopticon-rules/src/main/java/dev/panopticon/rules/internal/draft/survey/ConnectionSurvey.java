@@ -1,6 +1,6 @@
 package dev.panopticon.rules.internal.draft.survey;
 
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.rules.internal.draft.site.Applications;
@@ -156,7 +156,7 @@ record ConnectionSurvey(
     String all = Job.among(Job.labels(jobs));
     List<String> queries = new ArrayList<>();
     Words.EXPORTER_PREFIXES.forEach(
-        word -> queries.add(CANDIDATES.formatted(MatcherInserter.insert(all, word + "_up"))));
+        word -> queries.add(CANDIDATES.formatted(ParsedQuery.addMatchers(all, word + "_up"))));
     for (Job job : jobs) {
       String name = Ids.ofUnknownJob(job.name());
       Stream.concat(Stream.of(name.replace('-', '_')), Stream.of(name.split("-", -1)))

@@ -1,7 +1,7 @@
 package dev.panopticon.rules.internal.draft.survey;
 
 import dev.panopticon.core.evidence.Kind;
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
@@ -82,7 +82,7 @@ record FactSurvey(
     String only = Job.among(Job.labels(jobs));
     String query =
         Call.METRICS.stream()
-            .map(metric -> MatcherInserter.insert(only, metric))
+            .map(metric -> ParsedQuery.addMatchers(only, metric))
             .map(
                 series ->
                     "count by (job, instance, %s) (last_over_time(%s[5m]))".formatted(by, series))
@@ -113,7 +113,7 @@ record FactSurvey(
       List<Backend> found = new ArrayList<>();
       for (String job : Job.labels(jobs)) {
         server
-            .ask(MatcherInserter.insert(Job.among(List.of(job)), pack.backends()))
+            .ask(ParsedQuery.addMatchers(Job.among(List.of(job)), pack.backends()))
             .forEach(one -> found.add(Backend.in(one.labels(), pack.backendLabels(), inventory)));
       }
       all.put(pack.name(), Backend.merged(found));
@@ -168,14 +168,14 @@ record FactSurvey(
 
   static boolean meetsCondition(ServerQueries server, Pack pack, Job job) throws RefusalException {
     String when = pack.hints().when();
-    return when.isEmpty() || !server.ask(MatcherInserter.insert(job.matchers(), when)).isEmpty();
+    return when.isEmpty() || !server.ask(ParsedQuery.addMatchers(job.matchers(), when)).isEmpty();
   }
 
   private Map<String, List<String>> lists(Job job, List<Pack> packs) throws RefusalException {
     Map<String, List<String>> lists = new HashMap<>();
     for (Pack pack : packs) {
       for (Map.Entry<String, String> list : pack.hints().lists().entrySet()) {
-        List<Sample> found = server.ask(MatcherInserter.insert(job.matchers(), list.getValue()));
+        List<Sample> found = server.ask(ParsedQuery.addMatchers(job.matchers(), list.getValue()));
         lists.put(
             list.getKey(),
             found.stream()

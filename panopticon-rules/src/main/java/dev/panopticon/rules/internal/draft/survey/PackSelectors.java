@@ -1,6 +1,6 @@
 package dev.panopticon.rules.internal.draft.survey;
 
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.rules.internal.draft.pack.Catalogue;
@@ -112,7 +112,7 @@ final class PackSelectors {
               .toList();
       for (String matchers : OtherJobs.than(excluded)) {
         for (String series : Selectors.in(selector)) {
-          parts.add(count(selector, MatcherInserter.insert(matchers, series), LAST_DAY));
+          parts.add(count(selector, ParsedQuery.addMatchers(matchers, series), LAST_DAY));
         }
       }
     }

@@ -1,6 +1,6 @@
 package dev.panopticon.rules.internal.draft.survey;
 
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
@@ -54,7 +54,7 @@ final class PushedJobs {
     jobs.addGatewayGroups();
     jobs.add(
         reader.read(
-            Job.TARGET_INFO, MatcherInserter.insert(Job.except(jobs.known), Job.TARGET_INFO)));
+            Job.TARGET_INFO, ParsedQuery.addMatchers(Job.except(jobs.known), Job.TARGET_INFO)));
     return jobs;
   }
 
@@ -145,7 +145,7 @@ final class PushedJobs {
                     best ->
                         jobs.computeIfAbsent(best.getKey(), key -> new ArrayList<>()).add(job)));
     for (Map.Entry<String, List<String>> entry : jobs.entrySet()) {
-      String series = MatcherInserter.insert(Job.among(entry.getValue()), entry.getKey());
+      String series = ParsedQuery.addMatchers(Job.among(entry.getValue()), entry.getKey());
       add(
           reader.read(entry.getKey(), series).stream()
               .filter(target -> entry.getValue().contains(target.job().label()))

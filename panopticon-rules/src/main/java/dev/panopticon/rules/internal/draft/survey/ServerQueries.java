@@ -1,7 +1,7 @@
 package dev.panopticon.rules.internal.draft.survey;
 
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
@@ -91,7 +91,7 @@ public final class ServerQueries {
       return Map.of();
     }
     Map<String, Query> asked = new LinkedHashMap<>();
-    queries.forEach(query -> asked.put(query, Query.of(MatcherInserter.insert(matchers, query))));
+    queries.forEach(query -> asked.put(query, Query.of(ParsedQuery.addMatchers(matchers, query))));
     Snapshot snapshot =
         source.fetch(
             Stream.concat(asked.values().stream(), Stream.of(Answers.NEVER_EMPTY)).toList());

@@ -1,8 +1,8 @@
 package dev.panopticon.rules.internal.draft.survey;
 
 import dev.panopticon.core.internal.promql.LabelMatcher;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.rules.internal.inventory.Target;
-import dev.panopticon.rules.internal.promql.Queries;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,7 @@ final class Strangers {
       for (Target target : job) {
         Set<String> own = systems.getOrDefault(Target.key(target.labels()), Set.of());
         own.stream()
-            .flatMap(selector -> Queries.selectors(selector).stream())
+            .flatMap(selector -> QueryFacts.of(selector).selectors().stream())
             .forEach(
                 one ->
                     prefixes.add(

@@ -1,6 +1,6 @@
 package dev.panopticon.rules.internal.draft.survey;
 
-import dev.panopticon.core.internal.promql.MatcherInserter;
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
@@ -60,7 +60,7 @@ final class StrayInstances {
     }
     Set<List<String>> known =
         scraped.stream().map(target -> Target.key(target.labels())).collect(Collectors.toSet());
-    String series = MatcherInserter.insert(Job.among(jobs), Job.TARGET_INFO);
+    String series = ParsedQuery.addMatchers(Job.among(jobs), Job.TARGET_INFO);
     Map<String, Set<String>> names = new TreeMap<>();
     List<Target> pushing = new ArrayList<>(reader.read(Job.TARGET_INFO, series));
     serving.stream()

@@ -1,7 +1,7 @@
 package dev.panopticon.rules.internal.loader.parameter;
 
+import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlException;
-import dev.panopticon.core.internal.promql.PromqlParser;
 import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.rules.internal.expression.NameRules;
 import dev.panopticon.rules.internal.loader.parameter.ParameterReader.Parameter.Bounds;
@@ -131,7 +131,7 @@ public final class ParameterReader {
       }
     }
     try {
-      PromqlParser.parse(INSERTED.matcher(text).replaceAll("1"));
+      ParsedQuery.parse(INSERTED.matcher(text).replaceAll("1"));
     } catch (PromqlException wrong) {
       problems.add(
           Code.QUERY,

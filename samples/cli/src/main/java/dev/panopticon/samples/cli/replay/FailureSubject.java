@@ -4,8 +4,9 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.incident.Failure;
+import dev.panopticon.core.internal.promql.Matcher;
 import dev.panopticon.core.internal.promql.PromqlExpression;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Selector;
@@ -134,7 +135,7 @@ final class FailureSubject {
   private static List<Map<String, Selector>> selections(Stream<Check> checks) {
     return checks
         .flatMap(check -> check.queries().stream())
-        .flatMap(query -> ReadMetrics.selectors(query.text()).stream())
+        .flatMap(query -> QueryFacts.of(query.text()).selectors().stream())
         .map(FailureSubject::matchersByLabel)
         .distinct()
         .flatMap(matchers -> parse(matchers).stream())
@@ -142,12 +143,10 @@ final class FailureSubject {
   }
 
   private static Map<String, String> matchersByLabel(PromqlExpression.Selector selector) {
-    return selector.matchers().stream()
-        .filter(one -> !one.isMetricName() && !one.label().equals(Labels.NAME))
+    return selector.labelMatchers().stream()
         .collect(
             Collectors.groupingBy(
-                PromqlExpression.Matcher::label,
-                Collectors.mapping(PromqlExpression.Matcher::text, Collectors.joining(","))));
+                Matcher::label, Collectors.mapping(Matcher::text, Collectors.joining(","))));
   }
 
   private static Optional<Map<String, Selector>> parse(Map<String, String> matchers) {

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.panopticon.core.internal.promql.PromqlExpression;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -74,7 +74,8 @@ final class ThanosProxy implements AutoCloseable {
             + "&"
             + new String(exchange.getRequestBody().readAllBytes(), UTF_8);
     String query = URLDecoder.decode(form.replaceFirst(".*?query=([^&]*).*", "$1"), UTF_8);
-    Fault now = ReadMetrics.selectors(query).stream().anyMatch(this::mayRead) ? fault : Fault.NONE;
+    Fault now =
+        QueryFacts.of(query).selectors().stream().anyMatch(this::mayRead) ? fault : Fault.NONE;
     if (now != Fault.NONE) {
       affected.add(query);
     }

@@ -1,7 +1,7 @@
 package dev.panopticon.samples.statuspage.document;
 
 import dev.panopticon.core.cluster.Component;
-import dev.panopticon.core.internal.promql.ReadMetrics;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.rules.problem.Place;
 import dev.panopticon.rules.problem.Problem;
@@ -62,7 +62,7 @@ final class SetupDocument {
   private static Stream<String> jobs(Component component) {
     return component.checks().stream()
         .flatMap(check -> check.queries().stream())
-        .flatMap(query -> ReadMetrics.jobs(query.text()).stream());
+        .flatMap(query -> QueryFacts.of(query.text()).jobs().stream());
   }
 
   private static JsonObject job(String name, List<Sample> targets) {

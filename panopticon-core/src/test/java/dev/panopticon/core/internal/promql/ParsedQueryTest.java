@@ -8,7 +8,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class MatcherInserterTest {
+class ParsedQueryTest {
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          m{x="1"};                      m{}
+          m{x="1",};                     m{}
+          m{x="1", a="2"};               m{a="2"}
+          m{a="2", x="1"} # x="1";       m{a="2"} # x="1"
+          m{x="1",x='2',a="2",x!~"3"};   m{a="2"}
+          m{a="x=\\"1\\""} / n{b="",x=""}; m{a="x=\\"1\\""} / n{b=""}
+          """)
+  void without_removesMatchersAndTheirCommas(String query, String expected) {
+    assertThat(ParsedQuery.parse(query).without(one -> one.label().equals("x")))
+        .isEqualTo(expected);
+  }
+
   private static final LabelMatcher EAST = new LabelMatcher("c", List.of("e"));
 
   /** In the results, # stands for the matcher. */
@@ -40,7 +58,7 @@ class MatcherInserterTest {
         "time() - 5                           ; time() - 5",
       })
   void insert_eachSelector_hasTheMatcher(String query, String changed) {
-    assertThat(MatcherInserter.insert(List.of(EAST), query))
+    assertThat(ParsedQuery.addMatchers(List.of(EAST), query))
         .isEqualTo(changed.replace("#", "c=\"e\""));
   }
 
@@ -53,21 +71,21 @@ class MatcherInserterTest {
         "1 + info(up, {a=\"b\"}) | info() also reads series that no selector names; join them with '* on (...) group_left (...)' instead",
       })
   void insert_queryThatCannotBeRead_refused(String query, String message) {
-    assertThatThrownBy(() -> MatcherInserter.insert(List.of(EAST), query))
+    assertThatThrownBy(() -> ParsedQuery.addMatchers(List.of(EAST), query))
         .isInstanceOf(PromqlException.class)
         .hasMessage(message);
   }
 
   @Test
   void insert_noMatchers_leavesEvenWhatCannotBeRead() {
-    assertThat(MatcherInserter.insert(List.of(), "a if b")).isEqualTo("a if b");
+    assertThat(ParsedQuery.addMatchers(List.of(), "a if b")).isEqualTo("a if b");
   }
 
   @Test
   void insert_severalMatchers_allStandInEachSelector() {
     List<LabelMatcher> both = List.of(EAST, new LabelMatcher("d", List.of("x.y", "a\"\\\n", "")));
 
-    assertThat(MatcherInserter.insert(both, "up"))
+    assertThat(ParsedQuery.addMatchers(both, "up"))
         .isEqualTo("up{c=\"e\",d=~\"x\\\\.y|a\\\"\\\\\\\\\\n|\"}");
   }
 }

@@ -2,29 +2,46 @@ package dev.panopticon.core.internal.promql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ReadMetricsTest {
+class QueryFactsTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = ';',
       quoteCharacter = '`',
       textBlock =
           """
-          a{b="[1h]",c=""}[5m];     a{b="",c=""}[5m]
-          a{b="\\"",c="\\\\"}[5m];  a{b="",c=""}[5m]
-          a{b='"'}[5m] + c{d='"'};  a{b='"'}[5m] + c{d='"'}
-          a{b="c};                  a{b="c}
+          # query; its ranges, longest range or offset, and least offset, in seconds
+          a;                                          [];         0;    0
+          rate(a{b="[1h]"}[5m]) # was [1d] offset 1w; [300];      300;  0
+          rate(a[300]) / rate(a[5m * 2]);             [300, 600]; 600;  0
+          rate(a[1m + 2m * 2 ^ 2]);                   [540];      540;  0
+          rate(a[step()]);                            [];         0;    0
+          a offset 1h - a offset 10m;                 [];         3600; 600
+          a offset 1h - a;                            [];         3600; 0
+          max_over_time((a offset 1m)[5m:] offset 1m); [300];     300;  120
+          rollup(a[5m] offset 1h) default 0 # [1d];   [300];      3600; 0
           """)
-  void shape_lacksOnlyTheStrings(String query, String shape) {
-    assertThat(QueryShapes.of(query)).isEqualTo(shape);
-    String longer = "f(%1$s, \"x\") + { \"m.n\", \"o.p\" =~ \"q\" } / %1$s".formatted(query);
-    assertThat(new QueryShapes().matchers(longer))
-        .isEqualTo(
-            ReadMetrics.selectors(longer).stream()
-                .map(PromqlExpression.Selector::matchers)
-                .toList());
+  void times_comeFromRangesAndOffsets(String query, String ranges, int longest, int leastOffset) {
+    QueryFacts facts = QueryFacts.of(query);
+
+    assertThat(facts.ranges().stream().map(Duration::toSeconds).toList()).hasToString(ranges);
+    assertThat(facts.longest()).hasSeconds(longest);
+    assertThat(facts.endsBefore(Duration.ofSeconds(leastOffset))).isFalse();
+    assertThat(facts.endsBefore(Duration.ofSeconds(leastOffset - 1))).isTrue();
+  }
+
+  @Test
+  void invalidEscape_standsForItselfAsInVictoriaMetrics() {
+    assertThat(QueryFacts.of("up{job=\"a\\.b\"}").jobs()).containsExactly("a\\.b");
+  }
+
+  @Test
+  void longSum_needsNoDeepStack() {
+    assertThat(QueryFacts.of("a" + " + a".repeat(20_000)).metrics()).containsExactly("a");
   }
 
   @ParameterizedTest
@@ -51,11 +68,15 @@ class ReadMetricsTest {
           """)
   void lookAlikes_areToldApart(
       String query, boolean reads, boolean leads, String renamed, String jobs) {
-    assertThat(ReadMetrics.reads("up", query)).isEqualTo(reads);
-    assertThat(ReadMetrics.leading("up", query).isPresent()).isEqualTo(leads);
-    assertThat(ReadMetrics.only("up", query).map(one -> one.withName("m", query)).orElse(null))
+    assertThat(QueryFacts.of(query).reads("up")).isEqualTo(reads);
+    assertThat(QueryFacts.of(query).startsWith("up")).isEqualTo(leads);
+    assertThat(
+            QueryFacts.of(query)
+                .asSelectorOf("up")
+                .map(one -> QueryFacts.of(query).withMetric("m"))
+                .orElse(null))
         .isEqualTo(renamed);
-    assertThat(String.join(",", ReadMetrics.jobs(query))).isEqualTo(jobs);
+    assertThat(String.join(",", QueryFacts.of(query).jobs())).isEqualTo(jobs);
   }
 
   @ParameterizedTest
@@ -63,14 +84,14 @@ class ReadMetricsTest {
       delimiter = ';',
       textBlock =
           """
-          kube_pod_info;            1
-          {__name__=~"kube_pod.*"}; 1
-          {__name__!~"kube_pod.*"}; 0
-          lag{job="kube_apps"};     0
-          lag{kube_namespace="a"};  0
+          kube_pod_info;            true
+          {__name__=~"kube_pod.*"}; true
+          {__name__!~"kube_pod.*"}; false
+          lag{job="kube_apps"};     false
+          lag{kube_namespace="a"};  false
           """)
-  void named_ignoresLabels(String query, int count) {
-    assertThat(ReadMetrics.named("kube_", query)).hasSize(count);
+  void readsNameWith_ignoresLabels(String query, boolean reads) {
+    assertThat(QueryFacts.of(query).readsNameWith("kube_")).isEqualTo(reads);
   }
 
   @ParameterizedTest
@@ -90,7 +111,8 @@ class ReadMetricsTest {
   void excuses_areFoundInAnyNotation(
       String targets, String rest, boolean isFilter, boolean isExcuse) {
     String query = targets + " " + rest;
-    assertThat(ExcusedTargets.withoutFilter(query)).isEqualTo(isFilter ? targets : query);
-    assertThat(ExcusedTargets.withoutAnyExcuse(query)).isEqualTo(isExcuse ? targets : query);
+    assertThat(QueryFacts.of(query).withoutExcuseOfDown().text())
+        .isEqualTo(isFilter ? targets : query);
+    assertThat(QueryFacts.of(query).withoutExcuse().text()).isEqualTo(isExcuse ? targets : query);
   }
 }
