@@ -363,14 +363,34 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
    */
   @Override
   public List<Snapshot> fetchEach(List<? extends Collection<Query>> queriesOfEachCluster) {
-    return new SplitFetch(servers, options, slow, this::fetchTogether).ask(queriesOfEachCluster);
+    return fetchEach(queriesOfEachCluster, /* explainsEmptiness= */ true);
+  }
+
+  private List<Snapshot> fetchEach(
+      List<? extends Collection<Query>> queriesOfEachCluster, boolean explainsEmptiness) {
+    return new SplitFetch(
+            servers,
+            options,
+            slow,
+            (upstreams, queries, probes, endNanos) ->
+                fetchTogether(upstreams, queries, probes, endNanos, explainsEmptiness))
+        .ask(queriesOfEachCluster);
+  }
+
+  /**
+   * Unlike {@link #fetch}, this does not read a day of series to find out why nothing was found.
+   */
+  @Override
+  public Snapshot search(Collection<Query> queries) {
+    return fetchEach(List.of(queries), /* explainsEmptiness= */ false).get(0);
   }
 
   private List<Snapshot> fetchTogether(
       List<Upstream> upstreams,
       List<? extends Collection<Query>> queriesOfEachCluster,
       ScopedProbes probes,
-      long endNanos) {
+      long endNanos,
+      boolean explainsEmptiness) {
     Set<Query> distinct = new LinkedHashSet<>();
     queriesOfEachCluster.forEach(queries -> distinct.addAll(List.copyOf(queries)));
     FetchSteps steps = new FetchSteps(queriesOfEachCluster, options.replicaLabels(), cache);
@@ -391,6 +411,9 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
             .map(own -> all.with(AnswerMaps.of(own, all::answer)))
             .map(own -> targets.complete(own, ask))
             .toList();
+    if (!explainsEmptiness) {
+      return each;
+    }
     return new DataHistory(ask.andThen(old -> Collections.nCopies(each.size(), old)), steps.ages())
         .explain(each, steps::isReadNow);
   }

@@ -6,6 +6,7 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.internal.traffic.FailureGuard;
 import dev.panopticon.core.internal.traffic.LabelCondition;
+import dev.panopticon.core.internal.traffic.RatedRequests;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
@@ -45,7 +46,7 @@ class FailedRequestsTest {
   }
 
   private static FailureGuard guard(Check check) {
-    return FailureGuard.of(check.question().value().orElseThrow().formula()).orElseThrow();
+    return check.requests().flatMap(RatedRequests::guard).orElseThrow();
   }
 
   private static List<Integer> counted(String codes) {

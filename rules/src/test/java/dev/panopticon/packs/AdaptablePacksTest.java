@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
-import dev.panopticon.core.internal.traffic.TrafficRule;
+import dev.panopticon.core.internal.traffic.RatedRequests;
 import dev.panopticon.core.sample.RecordedSamples;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.rules.RuleFiles;
@@ -290,7 +290,7 @@ class AdaptablePacksTest {
               check.atMost(),
               check.meaning(),
               check.trends().size(),
-              check.question().value().flatMap(value -> TrafficRule.of(value.formula()))));
+              check.requests().map(RatedRequests::rule)));
     }
     return parts.stream().map(String::valueOf).toList();
   }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.internal.traffic.Limits;
-import dev.panopticon.core.internal.traffic.TrafficRule;
+import dev.panopticon.core.internal.traffic.RatedRequests;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.problem.Code;
@@ -150,6 +150,6 @@ class PassedParametersTest {
   }
 
   private static Limits limits(Check check) {
-    return TrafficRule.of(check.question().value().orElseThrow().formula()).orElseThrow().limits();
+    return check.requests().map(RatedRequests::rule).orElseThrow().limits();
   }
 }

@@ -8,7 +8,7 @@ import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Dependency;
-import dev.panopticon.core.internal.traffic.FailureGuard;
+import dev.panopticon.core.internal.traffic.RatedRequests;
 import dev.panopticon.core.internal.traffic.RequestDefinition;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
@@ -544,14 +544,10 @@ class WorkloadDiscoveryTest {
                             check.definition(),
                             check.queries(),
                             check.trends().size(),
+                            check.requests().flatMap(RatedRequests::guard),
                             check
-                                .question()
-                                .value()
-                                .flatMap(value -> FailureGuard.of(value.formula())),
-                            check
-                                .question()
-                                .value()
-                                .flatMap(value -> RequestDefinition.of(value.formula()))
+                                .requests()
+                                .map(RatedRequests::definition)
                                 .map(RequestDefinition::requests))))
         .map(String::valueOf)
         .collect(Collectors.joining("\n"));

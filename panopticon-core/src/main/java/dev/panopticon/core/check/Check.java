@@ -6,6 +6,7 @@ import dev.panopticon.core.internal.machine.NodeSamples;
 import dev.panopticon.core.internal.machine.UnreadyPods;
 import dev.panopticon.core.internal.promql.Exclusion;
 import dev.panopticon.core.internal.promql.QueryFacts;
+import dev.panopticon.core.internal.traffic.RatedRequests;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Labels;
@@ -34,56 +35,22 @@ import java.util.function.UnaryOperator;
  */
 public final class Check {
   private final String id;
-  private final About about;
+  private final CheckSettings settings;
   private final Question question;
   private final List<Query> queries;
   private final Voters voters;
   private final Bands bands;
-  private final Combination combination;
-  private final Optional<Rating> atMost;
-  private final HoldTimes holdTimes;
-  private final Optional<String> countsNodes;
-  private final String fault;
-  private final Optional<Unit> unit;
-  private final boolean isSymptom;
-  private final boolean isWitness;
-  private final Optional<Meaning> declaredMeaning;
-  private final Optional<Condition> idle;
-  private final Duration hover;
-  private final Optional<ExporterSignal> exporter;
-  private final Optional<Condition> undercount;
-  private final String unknownBecause;
-  private final Set<Query> trends;
-  private final Exclusion exclusion;
-  private final Function<Row, Rating> worstVote;
   private final Supplier<Boolean> isUp = new Memoized<>(this::readsUp);
   private final Supplier<Meaning> inferredMeaning = new Memoized<>(() -> InferredMeaning.of(this));
   private final Supplier<String> fingerprint = new Memoized<>(() -> fingerprintOf(definition()));
 
   private Check(Builder builder) {
     id = builder.id;
-    about = builder.about;
+    settings = builder.settings.copy();
     question = builder.question;
     queries = TrafficFormula.queries(question);
     voters = builder.voters;
     bands = builder.bands;
-    combination = builder.combination;
-    atMost = builder.atMost;
-    holdTimes = builder.holdTimes;
-    countsNodes = builder.countsNodes;
-    fault = builder.fault;
-    unit = builder.unit;
-    isSymptom = builder.isSymptom;
-    isWitness = builder.isWitness;
-    declaredMeaning = builder.meaning;
-    idle = builder.idle;
-    hover = builder.hover;
-    exporter = builder.exporter;
-    undercount = builder.undercount;
-    unknownBecause = builder.unknownBecause;
-    trends = builder.trends;
-    exclusion = builder.exclusion;
-    worstVote = builder.worstVote;
   }
 
   /**
@@ -107,7 +74,7 @@ public final class Check {
    * @param bands the thresholds that rate each sample
    */
   public static Builder builder(String id, Question question, Voters voters, Bands bands) {
-    return new Builder(id, question, voters, bands);
+    return new Builder(id, question, voters, bands, new CheckSettings());
   }
 
   /** Returns a builder for a check with a single PromQL query. */
@@ -124,6 +91,15 @@ public final class Check {
     return builder(id, query, voters, Bands.healthy(healthy)).build();
   }
 
+  /**
+   * Returns a builder for a copy of this check.
+   *
+   * @hidden
+   */
+  public Builder toBuilder() {
+    return new Builder(id, question, voters, bands, settings.copy());
+  }
+
   /** Returns the id of this check, which is unique in its component. */
   public String id() {
     return id;
@@ -131,7 +107,7 @@ public final class Check {
 
   /** Returns the title, description, runbook and links. */
   public About about() {
-    return about;
+    return settings.about;
   }
 
   /**
@@ -140,12 +116,12 @@ public final class Check {
    * sentence.
    */
   public String fault() {
-    return fault;
+    return settings.fault;
   }
 
   /** Returns the unit in which the check's value is displayed, if one is set. */
   public Optional<Unit> unit() {
-    return unit;
+    return settings.unit;
   }
 
   /** Returns the PromQL queries of this check, and the way their results are joined. */
@@ -168,7 +144,7 @@ public final class Check {
    * as "healthy if all instances are healthy".
    */
   public Combination combination() {
-    return combination;
+    return settings.combination;
   }
 
   /**
@@ -183,12 +159,12 @@ public final class Check {
    * </ul>
    */
   public boolean isMeasuredInLosses() {
-    return !voters.by().isEmpty() && !(combination instanceof Combination.Exactly);
+    return !voters.by().isEmpty() && !(settings.combination instanceof Combination.Exactly);
   }
 
   /** Returns the worst rating that this check can have, if there is a limit. */
   public Optional<Rating> atMost() {
-    return atMost;
+    return settings.atMost;
   }
 
   /**
@@ -197,7 +173,7 @@ public final class Check {
    * evaluation ignores them.
    */
   public HoldTimes holdTimes() {
-    return holdTimes;
+    return settings.holdTimes;
   }
 
   /**
@@ -209,7 +185,7 @@ public final class Check {
    * peers}. A simulation of one failed server uses that name to lower the metric to 2.
    */
   public Optional<String> countsNodes() {
-    return countsNodes;
+    return settings.countsNodes;
   }
 
   /**
@@ -217,12 +193,12 @@ public final class Check {
    * latency, rather than an internal condition, such as memory or replication.
    */
   public boolean isSymptom() {
-    return isSymptom;
+    return settings.isSymptom;
   }
 
   /** Returns whether {@link Builder#witness()} was called. */
   public boolean isWitness() {
-    return isWitness;
+    return settings.isWitness;
   }
 
   /**
@@ -231,7 +207,7 @@ public final class Check {
    * idle.
    */
   public Meaning meaning() {
-    return declaredMeaning.orElseGet(inferredMeaning);
+    return settings.meaning.orElseGet(inferredMeaning);
   }
 
   /**
@@ -239,12 +215,12 @@ public final class Check {
    * Samples that meet it are healthy. The result is empty if the check has no such condition.
    */
   public Optional<Condition> idle() {
-    return idle;
+    return settings.idle;
   }
 
   /** Returns the period set by {@link Builder#hover}; zero if there is none. */
   public Duration hover() {
-    return hover;
+    return settings.hover;
   }
 
   /**
@@ -253,7 +229,7 @@ public final class Check {
    * watches.
    */
   public Optional<ExporterSignal> exporter() {
-    return exporter;
+    return settings.exporter;
   }
 
   /**
@@ -280,7 +256,7 @@ public final class Check {
    * but does not prove that the database has failed.
    */
   public Optional<Condition> undercount() {
-    return undercount;
+    return settings.undercount;
   }
 
   /** Returns all queries of this check, without duplicates. */
@@ -295,7 +271,7 @@ public final class Check {
    * @hidden
    */
   public Set<Query> trends() {
-    return trends;
+    return settings.trends;
   }
 
   /**
@@ -305,12 +281,22 @@ public final class Check {
    */
   @SuppressWarnings("exports") // for the other modules of Panopticon
   public Exclusion exclusion() {
-    return exclusion;
+    return settings.exclusion;
+  }
+
+  /**
+   * Returns the rule and the counters of a request check; empty for other checks.
+   *
+   * @hidden
+   */
+  @SuppressWarnings("exports") // for the other modules of Panopticon
+  public Optional<RatedRequests> requests() {
+    return question.value().flatMap(Measure::requests);
   }
 
   /** Returns the rating of a row, after the limit for its voter. */
   Rating limited(Rating rating, Row row) {
-    return rating.isHealthy() ? rating : Rating.best(rating, worstVote.apply(row));
+    return rating.isHealthy() ? rating : Rating.best(rating, settings.worstVote.apply(row));
   }
 
   /**
@@ -353,7 +339,7 @@ public final class Check {
             bands.healthy(),
             bands.warning(),
             bands.otherwise());
-    return parts + idle.map(condition -> " idle " + condition).orElse("");
+    return parts + settings.idle.map(condition -> " idle " + condition).orElse("");
   }
 
   /**
@@ -361,7 +347,7 @@ public final class Check {
    * for example because it is down. This rating is never healthy.
    */
   public Rating silence() {
-    return voters.silence().orElse(combination.defaultSilence());
+    return voters.silence().orElse(settings.combination.defaultSilence());
   }
 
   /**
@@ -468,7 +454,7 @@ public final class Check {
 
   /** Returns why this check is always unknown, or an empty string if samples decide. */
   String unknownBecause() {
-    return unknownBecause;
+    return settings.unknownBecause;
   }
 
   @Override
@@ -478,42 +464,71 @@ public final class Check {
 
   /** Builds a check. Not thread-safe. */
   public static final class Builder {
-    private final String id;
-    private final Question question;
-    private final Voters voters;
-    private final Bands bands;
-    private About about = About.nothing();
-    private Combination combination = Combination.quorum();
-    private Optional<Rating> atMost = Optional.empty();
-    private HoldTimes holdTimes = HoldTimes.none();
-    private Optional<String> countsNodes = Optional.empty();
-    private String fault = "";
-    private Optional<Unit> unit = Optional.empty();
-    private boolean isSymptom;
-    private boolean isWitness;
-    private Optional<Meaning> meaning = Optional.empty();
-    private Optional<Condition> idle = Optional.empty();
-    private Duration hover = Duration.ZERO;
-    private Optional<ExporterSignal> exporter = Optional.empty();
-    private Optional<Condition> undercount = Optional.empty();
-    private String unknownBecause = "";
-    private Set<Query> trends = Set.of();
-    private Exclusion exclusion = Exclusion.NONE;
-    private Function<Row, Rating> worstVote = row -> Rating.CRITICAL;
+    private String id;
+    private Question question;
+    private Voters voters;
+    private Bands bands;
+    private CheckSettings settings;
 
-    private Builder(String id, Question question, Voters voters, Bands bands) {
+    private Builder(
+        String id, Question question, Voters voters, Bands bands, CheckSettings settings) {
       this.id = Ids.check("check", id);
       this.question = Objects.requireNonNull(question, "question");
       this.voters = Objects.requireNonNull(voters, "voters");
       this.bands = Objects.requireNonNull(bands, "bands");
+      this.settings = settings;
+      requireValueForBands();
+    }
+
+    private void requireValueForBands() {
       if (!question.isAboutOneNumber() && bands.needsValue()) {
         throw missingValue();
       }
     }
 
+    /**
+     * Replaces the id.
+     *
+     * @hidden
+     */
+    public Builder id(String other) {
+      id = Ids.check("check", other);
+      return this;
+    }
+
+    /**
+     * Replaces the queries.
+     *
+     * @hidden
+     */
+    public Builder question(Question other) {
+      question = other;
+      return this;
+    }
+
+    /**
+     * Replaces the voters.
+     *
+     * @hidden
+     */
+    public Builder voters(Voters other) {
+      voters = other;
+      return this;
+    }
+
+    /**
+     * Replaces the thresholds.
+     *
+     * @hidden
+     */
+    public Builder bands(Bands other) {
+      bands = other;
+      return this;
+    }
+
     /** Sets the title, description, runbook and links. */
     public Builder about(About description) {
-      about = description;
+      settings.about = description;
       return this;
     }
 
@@ -522,13 +537,13 @@ public final class Check {
      * Reports put the component's title in front of it to form a sentence.
      */
     public Builder fault(String phrase) {
-      fault = Objects.requireNonNull(phrase, "fault");
+      settings.fault = Objects.requireNonNull(phrase, "fault");
       return this;
     }
 
     /** Sets the unit in which the check's value is displayed. */
     public Builder unit(Unit displayUnit) {
-      unit = Optional.of(displayUnit);
+      settings.unit = Optional.of(displayUnit);
       return this;
     }
 
@@ -537,7 +552,7 @@ public final class Check {
      * check. The default is {@link Combination#quorum()}.
      */
     public Builder combine(Combination votes) {
-      combination = votes;
+      settings.combination = votes;
       return this;
     }
 
@@ -552,7 +567,7 @@ public final class Check {
         throw new IllegalArgumentException(
             "atMost must not be healthy, which would hide every failure; remove the check instead");
       }
-      atMost = Optional.of(cap);
+      settings.atMost = Optional.of(cap);
       return this;
     }
 
@@ -561,7 +576,7 @@ public final class Check {
      * alerting rule. By default, changes take effect at once.
      */
     public Builder holdTimes(HoldTimes times) {
-      holdTimes = times;
+      settings.holdTimes = times;
       return this;
     }
 
@@ -583,7 +598,7 @@ public final class Check {
         throw new IllegalArgumentException(
             "countsNodes must be one of %s, was %s".formatted(question.names(), name));
       }
-      countsNodes = Optional.of(name);
+      settings.countsNodes = Optional.of(name);
       return this;
     }
 
@@ -596,7 +611,7 @@ public final class Check {
      * severe as the symptom. For example, a critical database can explain a critical error rate.
      */
     public Builder symptom() {
-      isSymptom = true;
+      settings.isSymptom = true;
       return this;
     }
 
@@ -609,7 +624,7 @@ public final class Check {
      *     have
      */
     public Builder idle(Condition condition) {
-      idle = Optional.of(requireValue(condition));
+      settings.idle = Optional.of(requireValue(condition));
       return this;
     }
 
@@ -622,7 +637,7 @@ public final class Check {
       if (period.isNegative()) {
         throw new IllegalArgumentException("the period must be 0 or more, was " + period);
       }
-      hover = period;
+      settings.hover = period;
       return this;
     }
 
@@ -642,7 +657,7 @@ public final class Check {
      * </ul>
      */
     public Builder exporter(ExporterSignal signal) {
-      exporter = Optional.of(signal);
+      settings.exporter = Optional.of(signal);
       return this;
     }
 
@@ -659,7 +674,7 @@ public final class Check {
      *     several query results and no formula that computes one value from them
      */
     public Builder undercount(Condition condition) {
-      undercount = Optional.of(requireValue(condition));
+      settings.undercount = Optional.of(requireValue(condition));
       return this;
     }
 
@@ -669,13 +684,13 @@ public final class Check {
      * unknown instead of critical.
      */
     public Builder witness() {
-      isWitness = true;
+      settings.isWitness = true;
       return this;
     }
 
     /** Declares what the check measures, which decides the rules for causes that apply to it. */
     public Builder means(Meaning subject) {
-      meaning = Optional.of(subject);
+      settings.meaning = Optional.of(subject);
       return this;
     }
 
@@ -699,7 +714,7 @@ public final class Check {
      * @hidden
      */
     public Builder unknownBecause(String reason) {
-      unknownBecause = Objects.requireNonNull(reason, "reason");
+      settings.unknownBecause = Objects.requireNonNull(reason, "reason");
       return this;
     }
 
@@ -709,7 +724,7 @@ public final class Check {
      * @hidden
      */
     public Builder trends(Collection<Query> slowlyChanging) {
-      trends = Set.copyOf(slowlyChanging);
+      settings.trends = Set.copyOf(slowlyChanging);
       return this;
     }
 
@@ -720,7 +735,7 @@ public final class Check {
      */
     @SuppressWarnings("exports") // for the other modules of Panopticon
     public Builder exclusion(Exclusion leftOut) {
-      exclusion = leftOut;
+      settings.exclusion = leftOut;
       return this;
     }
 
@@ -730,39 +745,25 @@ public final class Check {
      * @hidden
      */
     public Builder worstVote(Function<Row, Rating> limit) {
-      worstVote = limit;
+      settings.worstVote = limit;
       return this;
     }
 
     /**
      * Copies every setting of another check except its id, question, voters and thresholds.
      *
+     * @deprecated Use {@link Check#toBuilder}.
      * @hidden
      */
+    @Deprecated
     public Builder settingsOf(Check other) {
-      about = other.about;
-      combination = other.combination;
-      atMost = other.atMost;
-      holdTimes = other.holdTimes;
-      countsNodes = other.countsNodes;
-      fault = other.fault;
-      unit = other.unit;
-      isSymptom = other.isSymptom;
-      isWitness = other.isWitness;
-      meaning = other.declaredMeaning;
-      idle = other.idle;
-      hover = other.hover;
-      exporter = other.exporter;
-      undercount = other.undercount;
-      unknownBecause = other.unknownBecause;
-      trends = other.trends;
-      exclusion = other.exclusion;
-      worstVote = other.worstVote;
+      settings = other.settings.copy();
       return this;
     }
 
     /** Builds the check. */
     public Check build() {
+      requireValueForBands();
       return new Check(this);
     }
   }

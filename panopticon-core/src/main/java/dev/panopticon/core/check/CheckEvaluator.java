@@ -1,6 +1,7 @@
 package dev.panopticon.core.check;
 
 import dev.panopticon.core.internal.lazy.Memoized;
+import dev.panopticon.core.internal.traffic.RatedRequests;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.rating.Votes;
@@ -49,9 +50,7 @@ final class CheckEvaluator {
       return isRejected() ? unanswered.rejected() : outageInShortWindow().orElse(unanswered);
     }
     Optional<String> objection =
-        TrafficFormula.of(check)
-            .flatMap(TrafficFormula::guard)
-            .flatMap(guard -> guard.objection(snapshot));
+        check.requests().flatMap(RatedRequests::guard).flatMap(guard -> guard.objection(snapshot));
     if (objection.isPresent()) {
       return CheckStatus.unanswered(check, List.of(objection.get()), List.of()).rejected();
     }

@@ -274,7 +274,7 @@ final class CheckExplanation {
   /** Says if one more lost voter makes it worse. */
   private String distance() {
     boolean isOfRoutes =
-        TrafficFormula.of(check).isPresent() && check.combination() instanceof Combination.Worst;
+        check.requests().isPresent() && check.combination() instanceof Combination.Worst;
     boolean canLose = check.voters().expected() > 0 && check.isMeasuredInLosses() && !isOfRoutes;
     if (canLose && status.rating() != Rating.UNKNOWN) {
       for (Rating next : List.of(Rating.CRITICAL, Rating.UNKNOWN, Rating.WARNING)) {

@@ -280,7 +280,7 @@ public final class CheckStatus {
    * @hidden
    */
   public boolean isFading() {
-    if (TrafficFormula.of(check).isEmpty()) {
+    if (check.requests().isEmpty()) {
       return false;
     }
     List<VoterStatus> deciding =

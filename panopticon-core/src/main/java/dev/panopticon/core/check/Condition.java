@@ -3,8 +3,8 @@ package dev.panopticon.core.check;
 import dev.panopticon.core.sample.SampleText;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.function.DoublePredicate;
 import java.util.function.Predicate;
 
 /**
@@ -57,13 +57,33 @@ public record Condition(String text, String where, Test test, List<Condition> pa
     default OptionalDouble constant() {
       return OptionalDouble.empty();
     }
+
+    /**
+     * Returns the comparisons of a check's value with a constant that this test consists of, in
+     * their order. Each has the results that the value needs for the whole test to hold.
+     *
+     * @hidden
+     */
+    default List<Limit> limitsOfValue(Question question) {
+      return List.of();
+    }
   }
 
-  /** A test that replaces another one, and keeps the original's constant for explanations. */
-  private record Replacement(Test test, OptionalDouble constant) implements Test {
+  /** A test that replaces another one, and keeps the original's limits for explanations. */
+  private record Replacement(Test test, Test original) implements Test {
     @Override
     public Truth of(Row row) {
       return test.of(row);
+    }
+
+    @Override
+    public OptionalDouble constant() {
+      return original.constant();
+    }
+
+    @Override
+    public List<Limit> limitsOfValue(Question question) {
+      return original.limitsOfValue(question);
     }
   }
 
@@ -86,20 +106,43 @@ public record Condition(String text, String where, Test test, List<Condition> pa
     }
 
     @Override
+    public List<Limit> limitsOfValue(Question question) {
+      return question.isValue(place) ? List.of(this) : List.of();
+    }
+
+    @Override
     public Truth of(Row row) {
-      double number = row.number(place); // choices, no branches: numbers come in no order
+      return of(row.number(place));
+    }
+
+    /** Returns the result for a number. */
+    public Truth of(double number) {
+      // These are choices and not branches, because numbers come in no order.
       Truth below = number < limit ? less : Truth.UNDEFINED;
       Truth other = number > limit ? greater : below;
       return number == limit ? equal : other;
     }
   }
 
-  /** A comparison of the value of a check, wherever in the row it is. */
-  private record Comparison(DoublePredicate holds, OptionalDouble constant) implements Test {
+  /** Comparisons of the value of a check, wherever in the row it is, which must all hold. */
+  private record Comparison(List<Limit> limits) implements Test {
     @Override
     public Truth of(Row row) {
-      double value = row.value();
-      return Double.isNaN(value) ? Truth.UNDEFINED : Truth.of(holds.test(value));
+      Truth truth = Truth.HOLDS;
+      for (int i = 0; i < limits.size() && truth == Truth.HOLDS; i++) {
+        truth = limits.get(i).of(row.value());
+      }
+      return truth;
+    }
+
+    @Override
+    public OptionalDouble constant() {
+      return limits.size() == 1 ? limits.get(0).constant() : OptionalDouble.empty();
+    }
+
+    @Override
+    public List<Limit> limitsOfValue(Question question) {
+      return limits;
     }
   }
 
@@ -118,32 +161,32 @@ public record Condition(String text, String where, Test test, List<Condition> pa
 
   /** Returns the condition {@code value == number}. */
   public static Condition equalTo(double number) {
-    return comparison("==", number, value -> value == number);
+    return comparison("==", number);
   }
 
   /** Returns the condition {@code value != number}. */
   public static Condition notEqualTo(double number) {
-    return comparison("!=", number, value -> value != number);
+    return comparison("!=", number);
   }
 
   /** Returns the condition {@code value >= limit}. */
   public static Condition atLeast(double limit) {
-    return comparison(">=", limit, value -> value >= limit);
+    return comparison(">=", limit);
   }
 
   /** Returns the condition {@code value <= limit}. */
   public static Condition atMost(double limit) {
-    return comparison("<=", limit, value -> value <= limit);
+    return comparison("<=", limit);
   }
 
   /** Returns the condition {@code value > limit}. */
   public static Condition above(double limit) {
-    return comparison(">", limit, value -> value > limit);
+    return comparison(">", limit);
   }
 
   /** Returns the condition {@code value < limit}. */
   public static Condition below(double limit) {
-    return comparison("<", limit, value -> value < limit);
+    return comparison("<", limit);
   }
 
   /**
@@ -159,16 +202,26 @@ public record Condition(String text, String where, Test test, List<Condition> pa
     }
     Condition lower = atLeast(least);
     Condition upper = atMost(most);
-    Test both = new Comparison(value -> value >= least && value <= most, OptionalDouble.empty());
+    Test both = new Comparison(List.of(limit(">=", least), limit("<=", most)));
     return new Condition(lower + " && " + upper, "", both, List.of(lower, upper));
   }
 
-  private static Condition comparison(String operator, double limit, DoublePredicate holds) {
+  private static Condition comparison(String operator, double limit) {
     if (Double.isNaN(limit)) {
       throw new IllegalArgumentException("a limit must be a number, was NaN");
     }
     String text = "value " + operator + " " + SampleText.number(limit);
-    return new Condition(text, "", new Comparison(holds, OptionalDouble.of(limit)), List.of());
+    return new Condition(text, "", new Comparison(List.of(limit(operator, limit))), List.of());
+  }
+
+  private static Limit limit(String operator, double limit) {
+    boolean isNegated = operator.equals("!=");
+    return new Limit(
+        0,
+        limit,
+        Truth.of(operator.startsWith("<") || isNegated),
+        Truth.of(operator.endsWith("=") && !isNegated),
+        Truth.of(operator.startsWith(">") || isNegated));
   }
 
   /**
@@ -194,7 +247,20 @@ public record Condition(String text, String where, Test test, List<Condition> pa
    * original condition. This is useful for wrapping a condition, for example to record its results.
    */
   public Condition withTest(Test other) {
-    return new Condition(text, where, new Replacement(other, test.constant()), parts);
+    return new Condition(text, where, new Replacement(other, test), parts);
+  }
+
+  /**
+   * Returns the first limit in this condition that the value of a check misses. A comparison with
+   * {@code !=} sets no limit.
+   *
+   * @hidden
+   */
+  public Optional<Limit> missedLimit(Question question, double value) {
+    return test.limitsOfValue(question).stream()
+        .filter(one -> one.of(value) == Truth.FAILS)
+        .filter(one -> one.less() == Truth.FAILS || one.greater() == Truth.FAILS)
+        .findFirst();
   }
 
   /** Evaluates this condition for the sample values in the given row. */

@@ -1,6 +1,8 @@
 package dev.panopticon.core.check;
 
+import dev.panopticon.core.internal.traffic.RatedRequests;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -10,15 +12,28 @@ import java.util.function.ToDoubleFunction;
  * @param text the formula as written in a rule file; used in explanations
  * @param formula the function that computes the value, or returns NaN if it cannot; must be
  *     thread-safe and free of side effects
+ * @param requests internal: what a {@link RequestCheck} computes the value from; otherwise empty
  */
-public record Measure(String text, ToDoubleFunction<Row> formula) {
+@SuppressWarnings("exports") // for the other modules of Panopticon
+public record Measure(
+    String text, ToDoubleFunction<Row> formula, Optional<RatedRequests> requests) {
   /**
-   * Creates a formula that computes the value of a check from its query results, such as {@code
-   * load / cores}. No argument may be null.
+   * Creates the formula of a request check.
+   *
+   * @hidden
    */
   public Measure {
     Objects.requireNonNull(text, "text");
     Objects.requireNonNull(formula, "formula");
+    Objects.requireNonNull(requests, "requests");
+  }
+
+  /**
+   * Creates a formula that computes the value of a check from its query results, such as {@code
+   * load / cores}. No argument may be null.
+   */
+  public Measure(String text, ToDoubleFunction<Row> formula) {
+    this(text, formula, Optional.empty());
   }
 
   /**

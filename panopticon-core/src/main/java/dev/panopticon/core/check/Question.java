@@ -222,6 +222,13 @@ public record Question(
     return value.isPresent() || (inputs.size() == 1 && inputs.get(0).split().isEmpty());
   }
 
+  /** Returns whether a place in a row holds the number that the check is about. */
+  boolean isValue(int place) {
+    List<String> names = names();
+    return (isAboutOneNumber() && place == names.size() - 1)
+        || value.filter(measure -> names.indexOf(measure.text()) == place).isPresent();
+  }
+
   private static List<String> names(List<Input> inputs, boolean measured) {
     List<String> names = new ArrayList<>();
     for (Input input : inputs) {

@@ -15,6 +15,7 @@ import dev.panopticon.core.internal.traffic.FailureGuard;
 import dev.panopticon.core.internal.traffic.FailureRule;
 import dev.panopticon.core.internal.traffic.LatencyRule;
 import dev.panopticon.core.internal.traffic.Limits;
+import dev.panopticon.core.internal.traffic.RatedRequests;
 import dev.panopticon.core.internal.traffic.RequestDefinition;
 import dev.panopticon.core.internal.traffic.SteadyRule;
 import dev.panopticon.core.internal.traffic.TrafficRule;
@@ -372,15 +373,17 @@ public final class RequestCheck {
   private Check.Builder check(TrafficRule rule, List<Input> inputs, String unit) {
     targets.ifPresent(query -> inputs.add(0, Input.of(TrafficRule.TARGETS, query)));
     TrafficFormula formula =
-        new TrafficFormula(
+        new TrafficFormula(rule, TrafficFormula.places(inputs.stream().map(Input::name).toList()));
+    RatedRequests requests =
+        new RatedRequests(
             rule,
             definition(rule, inputs),
-            TrafficFormula.places(inputs.stream().map(Input::name).toList()),
-            rule instanceof FailureRule ? Optional.of(guard()) : Optional.empty());
+            rule instanceof FailureRule ? Optional.of(guard()) : Optional.empty(),
+            formula.places());
     Question question =
         new Question(
             inputs,
-            Optional.of(new Measure(unit, formula)),
+            Optional.of(new Measure(unit, formula, Optional.of(requests))),
             Optional.empty(),
             Optional.of(Question.Fold.SUM),
             OptionalDouble.of(0));

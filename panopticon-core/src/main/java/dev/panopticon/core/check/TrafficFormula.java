@@ -2,7 +2,7 @@ package dev.panopticon.core.check;
 
 import dev.panopticon.core.internal.traffic.FailureGuard;
 import dev.panopticon.core.internal.traffic.FailureRule;
-import dev.panopticon.core.internal.traffic.RequestDefinition;
+import dev.panopticon.core.internal.traffic.RatedRequests;
 import dev.panopticon.core.internal.traffic.SteadyRule;
 import dev.panopticon.core.internal.traffic.TrafficRule;
 import dev.panopticon.core.internal.traffic.Window;
@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -25,12 +24,8 @@ import java.util.stream.Stream;
  *
  * @param places the place of each query in a row, by its name
  */
-record TrafficFormula(
-    TrafficRule rule,
-    RequestDefinition definition,
-    Map<String, Integer> places,
-    Optional<FailureGuard> guard)
-    implements ToDoubleFunction<Row>, TrafficRule.Formula {
+record TrafficFormula(TrafficRule rule, Map<String, Integer> places)
+    implements ToDoubleFunction<Row> {
 
   /** The queries that a source leaves unread if no result could change the rating. */
   private static final Set<String> SKIPPABLE =
@@ -44,17 +39,12 @@ record TrafficFormula(
 
   /** Returns whether a query without a result may not have been read, so that 0 would be wrong. */
   static boolean mayBeUnread(Check check, String name) {
-    return SKIPPABLE.contains(name) && of(check).isPresent();
+    return SKIPPABLE.contains(name) && check.requests().isPresent();
   }
 
   /** Returns the formula of a check, if it is a request check. */
   static Optional<TrafficFormula> of(Check check) {
-    return check
-        .question()
-        .value()
-        .map(Measure::formula)
-        .filter(TrafficFormula.class::isInstance)
-        .map(TrafficFormula.class::cast);
+    return check.requests().map(one -> new TrafficFormula(one.rule(), one.places()));
   }
 
   /** Returns the queries of a question, and the probe of its guard if it has one. */
@@ -62,7 +52,8 @@ record TrafficFormula(
     Optional<Query> probe =
         question
             .value()
-            .flatMap(value -> FailureGuard.of(value.formula()))
+            .flatMap(Measure::requests)
+            .flatMap(RatedRequests::guard)
             .flatMap(FailureGuard::probe);
     return Stream.concat(question.queries().stream(), probe.stream()).toList();
   }
@@ -102,12 +93,6 @@ record TrafficFormula(
       places.putIfAbsent(names.get(place), place);
     }
     return places;
-  }
-
-  @Override
-  public TrafficFormula mapQueries(UnaryOperator<String> change) {
-    return new TrafficFormula(
-        rule, definition.mapQueries(change), places, guard.map(one -> one.mapQueries(change)));
   }
 
   @Override

@@ -358,7 +358,7 @@ final class VoterEvaluator {
                         .formatted(measure.text(), ofFolds(), CheckExplanation.inputs(check, row)));
       }
       Condition valid = bands.valid().orElse(bands.healthy());
-      if (valid() == Truth.FAILS && TrafficFormula.of(check).isPresent()) {
+      if (valid() == Truth.FAILS && check.requests().isPresent()) {
         return "its target is down";
       }
       if (valid() == Truth.FAILS) {

@@ -143,7 +143,7 @@ public final class VoterStatus {
     return vote == Vote.HEALTHY
         && !isIdle()
         && check.idle().isPresent()
-        && (TrafficFormula.of(check).isEmpty() || shows(TrafficRule::provesWork));
+        && (check.requests().isEmpty() || shows(TrafficRule::provesWork));
   }
 
   /**

@@ -4,6 +4,7 @@ import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.internal.promql.ComputedQueries;
 import dev.panopticon.core.internal.text.Text;
+import dev.panopticon.core.internal.traffic.RatedRequests;
 import dev.panopticon.core.internal.traffic.TrafficRule;
 import dev.panopticon.core.rating.Rating;
 import java.time.temporal.ChronoUnit;
@@ -143,9 +144,8 @@ final class ClusterExplanation {
   private static Optional<String> limits(CheckStatus status) {
     return status
         .check()
-        .question()
-        .value()
-        .flatMap(value -> TrafficRule.of(value.formula()))
+        .requests()
+        .map(RatedRequests::rule)
         .filter(
             any ->
                 status.voters().stream()

@@ -10,6 +10,7 @@ import dev.panopticon.core.internal.lazy.MappedList;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -28,33 +29,15 @@ public final class Component {
   private static final Set<String> RESERVED = Set.of("cluster", "source");
 
   private final String id;
-  private final About about;
-  private final String displayGroup;
-  private final Map<String, String> labels;
+  private final ComponentSettings settings;
   private final List<Check> checks;
   private final List<Dependency> dependencies;
-  private final Optional<Group> group;
-  private final Optional<Rating> atMost;
-  private final boolean pages;
-  private final boolean representsMachines;
-  private final Position position;
-  private final Map<RecentChange.Kind, Query> changes;
-  private final List<Reason> reasons;
 
   private Component(Builder builder) {
     id = builder.id;
-    about = builder.about;
-    displayGroup = builder.displayGroup;
-    labels = builder.labels;
+    settings = builder.settings.copy();
     checks = List.copyOf(builder.checks);
     dependencies = List.copyOf(builder.dependencies);
-    group = builder.group;
-    atMost = builder.atMost;
-    pages = builder.pages;
-    representsMachines = builder.representsMachines;
-    position = builder.position;
-    changes = Collections.unmodifiableMap(new EnumMap<>(builder.changes));
-    reasons = builder.reasons;
   }
 
   /**
@@ -64,7 +47,16 @@ public final class Component {
    *     cluster} and {@code source} are reserved
    */
   public static Builder builder(String id) {
-    return new Builder(id);
+    return new Builder(id, new ComponentSettings());
+  }
+
+  /**
+   * Returns a builder for a copy of this component.
+   *
+   * @hidden
+   */
+  public Builder toBuilder() {
+    return new Builder(id, settings.copy()).checks(checks).dependencies(dependencies);
   }
 
   /** Returns the id of this component, which is unique in its cluster. */
@@ -74,7 +66,7 @@ public final class Component {
 
   /** Returns the title, description, runbook and links. */
   public About about() {
-    return about;
+    return settings.about;
   }
 
   /**
@@ -82,7 +74,7 @@ public final class Component {
    * is none. In rule files this is {@code group}.
    */
   public String displayGroup() {
-    return displayGroup;
+    return settings.displayGroup;
   }
 
   /**
@@ -90,7 +82,7 @@ public final class Component {
    * also includes those that it inherits from its cluster.
    */
   public Map<String, String> labels() {
-    return labels;
+    return settings.labels;
   }
 
   /**
@@ -111,7 +103,7 @@ public final class Component {
    * group, or empty if it is not.
    */
   public Optional<Group> group() {
-    return group;
+    return settings.group;
   }
 
   /**
@@ -120,12 +112,12 @@ public final class Component {
    * warning. The limit does not apply to the components that depend on this one.
    */
   public Optional<Rating> atMost() {
-    return atMost;
+    return settings.atMost;
   }
 
   /** Returns whether the alerts of this component can be worse than warnings. */
   public boolean pages() {
-    return pages;
+    return settings.pages;
   }
 
   /**
@@ -133,7 +125,7 @@ public final class Component {
    * In rule files this is {@code machines}.
    */
   public boolean representsMachines() {
-    return representsMachines;
+    return settings.representsMachines;
   }
 
   /**
@@ -143,7 +135,7 @@ public final class Component {
    */
   @SuppressWarnings("exports") // for the other modules of Panopticon
   public Map<RecentChange.Kind, Query> changes() {
-    return changes;
+    return settings.changes;
   }
 
   /**
@@ -153,7 +145,7 @@ public final class Component {
    */
   @SuppressWarnings("exports") // for the other modules of Panopticon
   public Position position() {
-    return position;
+    return settings.position;
   }
 
   /**
@@ -162,7 +154,7 @@ public final class Component {
    * @hidden
    */
   public List<String> stacks() {
-    return position.stacks();
+    return settings.position.stacks();
   }
 
   /**
@@ -180,12 +172,12 @@ public final class Component {
    * @hidden
    */
   public boolean isServiceOfStack() {
-    return position.kind() == Kind.SERVICE && !stacks().isEmpty();
+    return settings.position.kind() == Kind.SERVICE && !stacks().isEmpty();
   }
 
   /** Returns the possible reasons for its faults, in the order in which they are tried. */
   public List<Reason> reasons() {
-    return reasons;
+    return settings.reasons;
   }
 
   @Override
@@ -195,37 +187,77 @@ public final class Component {
 
   /** Builds a component. Not thread-safe. */
   public static final class Builder {
-    private final String id;
+    private String id;
     private final List<Check> checks = new ArrayList<>();
     private final List<Dependency> dependencies = new ArrayList<>();
-    private final Map<RecentChange.Kind, Query> changes = new EnumMap<>(RecentChange.Kind.class);
-    private List<Reason> reasons = List.of();
-    private About about = About.nothing();
-    private String displayGroup = "";
-    private Map<String, String> labels = Map.of();
-    private Optional<Group> group = Optional.empty();
-    private Optional<Rating> atMost = Optional.empty();
-    private boolean pages = true;
-    private boolean representsMachines;
-    private Position position = Position.NONE;
 
-    private Builder(String id) {
+    private final ComponentSettings settings;
+
+    private Builder(String id, ComponentSettings settings) {
+      this.id = checked(id);
+      this.settings = settings;
+    }
+
+    private static String checked(String id) {
       if (RESERVED.contains(id)) {
         throw new IllegalArgumentException(
             "a component id must not be one of cluster, source, was \"" + id + "\"");
       }
-      this.id = Ids.check("component", id);
+      return Ids.check("component", id);
+    }
+
+    /**
+     * Replaces the id.
+     *
+     * @hidden
+     */
+    public Builder id(String other) {
+      id = checked(other);
+      return this;
+    }
+
+    /**
+     * Replaces all checks.
+     *
+     * @hidden
+     */
+    public Builder checks(List<Check> others) {
+      checks.clear();
+      checks.addAll(others);
+      return this;
+    }
+
+    /**
+     * Replaces all dependencies.
+     *
+     * @hidden
+     */
+    public Builder dependencies(Collection<Dependency> others) {
+      dependencies.clear();
+      dependencies.addAll(others);
+      return this;
+    }
+
+    /**
+     * Removes its reasons, and the queries that show what changed.
+     *
+     * @hidden
+     */
+    public Builder withoutReasonsAndChanges() {
+      settings.reasons = List.of();
+      settings.changes = Map.of();
+      return this;
     }
 
     /** Sets the title, description, runbook and links. */
     public Builder about(About description) {
-      about = description;
+      settings.about = description;
       return this;
     }
 
     /** Sets the heading under which status pages list the component. It never affects a rating. */
     public Builder displayGroup(String heading) {
-      displayGroup = Objects.requireNonNull(heading, "heading");
+      settings.displayGroup = Objects.requireNonNull(heading, "heading");
       return this;
     }
 
@@ -237,7 +269,7 @@ public final class Component {
      * @throws IllegalArgumentException if a name is not allowed; see {@link Cluster#withLabels}
      */
     public Builder labels(Map<String, String> further) {
-      labels = CustomLabels.add(labels, further);
+      settings.labels = CustomLabels.add(settings.labels, further);
       return this;
     }
 
@@ -262,7 +294,7 @@ public final class Component {
      * Makes the component a redundancy group, which is rated by its members instead of by checks.
      */
     public Builder group(Group members) {
-      group = Optional.of(members);
+      settings.group = Optional.of(members);
       return this;
     }
 
@@ -278,7 +310,7 @@ public final class Component {
             "atMost must not be healthy, which would hide every failure; remove the component"
                 + " instead");
       }
-      atMost = Optional.of(cap);
+      settings.atMost = Optional.of(cap);
       return this;
     }
 
@@ -287,7 +319,7 @@ public final class Component {
      * This changes no rating, and a component that fails because of this one still pages.
      */
     public Builder pages(boolean mayPage) {
-      pages = mayPage;
+      settings.pages = mayPage;
       return this;
     }
 
@@ -297,7 +329,7 @@ public final class Component {
      * full disk on {@code node1} does not explain a failed database on {@code node2}.
      */
     public Builder machines() {
-      representsMachines = true;
+      settings.representsMachines = true;
       return this;
     }
 
@@ -308,7 +340,10 @@ public final class Component {
      */
     @SuppressWarnings("exports") // for the other modules of Panopticon
     public Builder changes(Map<RecentChange.Kind, Query> queries) {
-      queries.forEach(changes::putIfAbsent);
+      Map<RecentChange.Kind, Query> all = new EnumMap<>(RecentChange.Kind.class);
+      all.putAll(queries);
+      all.putAll(settings.changes);
+      settings.changes = Collections.unmodifiableMap(all);
       return this;
     }
 
@@ -319,19 +354,19 @@ public final class Component {
      */
     @SuppressWarnings("exports") // for the other modules of Panopticon
     public Builder position(Position where) {
-      position = where;
+      settings.position = where;
       return this;
     }
 
     /** Adds possible reasons for its faults, except those whose ids it already has. */
     public Builder reasons(List<Reason> possible) {
-      if (reasons.isEmpty() && possible instanceof MappedList) {
-        reasons = possible; // those of a template, whose ids are distinct
+      if (settings.reasons.isEmpty() && possible instanceof MappedList) {
+        settings.reasons = possible; // those of a template, whose ids are distinct
       } else if (!possible.isEmpty()) {
         Map<String, Reason> byId = new LinkedHashMap<>();
-        reasons.forEach(reason -> byId.put(reason.id(), reason));
+        settings.reasons.forEach(reason -> byId.put(reason.id(), reason));
         possible.forEach(reason -> byId.putIfAbsent(reason.id(), reason));
-        reasons = List.copyOf(byId.values());
+        settings.reasons = List.copyOf(byId.values());
       }
       return this;
     }
@@ -357,10 +392,7 @@ public final class Component {
           checks.add(check);
         } else if (!check.id().equals("up")) {
           String renamed = base.id() + "-" + check.id();
-          checks.add(
-              Check.builder(renamed, check.question(), check.voters(), check.bands())
-                  .settingsOf(check)
-                  .build());
+          checks.add(check.toBuilder().id(renamed).build());
         }
       }
       for (Dependency dependency : base.dependencies()) {
@@ -369,8 +401,8 @@ public final class Component {
           dependencies.add(dependency);
         }
       }
-      labels = CustomLabels.add(base.labels(), labels);
-      representsMachines |= base.representsMachines();
+      settings.labels = CustomLabels.add(base.labels(), settings.labels);
+      settings.representsMachines |= base.representsMachines();
       return changes(base.changes()).reasons(base.reasons());
     }
 
@@ -389,7 +421,10 @@ public final class Component {
       for (Dependency dependency : dependencies) {
         require(ids.add(dependency.on()), "a dependency must be listed once", dependency.on());
       }
-      require(group.isEmpty() || checks.isEmpty(), "a group must combine members, not checks", id);
+      require(
+          settings.group.isEmpty() || checks.isEmpty(),
+          "a group must combine members, not checks",
+          id);
       return new Component(this);
     }
 

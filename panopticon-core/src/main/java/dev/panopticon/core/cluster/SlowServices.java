@@ -5,6 +5,7 @@ import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.internal.traffic.LatencyRule;
+import dev.panopticon.core.internal.traffic.RatedRequests;
 import dev.panopticon.core.internal.traffic.TrafficRule;
 import java.time.Duration;
 import java.time.Instant;
@@ -99,8 +100,8 @@ final class SlowServices {
   private static boolean isFarTooSlow(Trouble latency) {
     TrafficRule rule =
         Optional.ofNullable(latency.check())
-            .flatMap(status -> status.check().question().value())
-            .flatMap(value -> TrafficRule.of(value.formula()))
+            .flatMap(status -> status.check().requests())
+            .map(RatedRequests::rule)
             .orElse(null);
     return latency
         .failingVoters()

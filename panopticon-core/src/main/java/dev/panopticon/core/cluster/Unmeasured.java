@@ -8,8 +8,8 @@ import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.evidence.SwitchedOff;
 import dev.panopticon.core.internal.plan.CatchAll;
 import dev.panopticon.core.internal.text.Text;
-import dev.panopticon.core.internal.traffic.FailureGuard;
 import dev.panopticon.core.internal.traffic.FailureRule;
+import dev.panopticon.core.internal.traffic.RatedRequests;
 import dev.panopticon.core.internal.traffic.TrafficRule;
 import dev.panopticon.core.internal.traffic.Window;
 import dev.panopticon.core.rating.Rating;
@@ -279,9 +279,8 @@ final class Unmeasured {
 
   private boolean hasFailureCounter(Check check) {
     return check
-        .question()
-        .value()
-        .flatMap(value -> FailureGuard.of(value.formula()))
+        .requests()
+        .flatMap(RatedRequests::guard)
         .filter(
             guard ->
                 !guard.series().selections().isEmpty()
@@ -292,6 +291,6 @@ final class Unmeasured {
   }
 
   private static Optional<TrafficRule> rule(Check check) {
-    return check.question().value().flatMap(value -> TrafficRule.of(value.formula()));
+    return check.requests().map(RatedRequests::rule);
   }
 }

@@ -2,11 +2,12 @@ package dev.panopticon.core.evidence;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Condition;
+import dev.panopticon.core.check.Condition.Limit;
+import dev.panopticon.core.check.Condition.Truth;
 import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.Unit;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.internal.text.Conventions;
-import dev.panopticon.core.internal.text.Numbers;
 import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Vote;
@@ -18,8 +19,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The value of a failing voter, with the limit that decided its vote.
@@ -29,22 +28,6 @@ import java.util.regex.Pattern;
 record Measurement(VoterStatus voter, double value, Optional<Limit> limit) {
 
   private static final Set<String> SELF_ROUNDING_UNITS = Set.of("ratio", "bytes", "seconds");
-
-  private static final Pattern JUNCTION = Pattern.compile("\\|\\||&&");
-  private static final Pattern COMPARISON = Pattern.compile("([^<>=!]+)(<=|<|>=|>|==)([^<>=!]+)");
-
-  /** The requirement {@code value OPERATOR number}. */
-  record Limit(String operator, double number) {
-    boolean isMissedBy(double value) {
-      return switch (operator) {
-        case "<" -> value >= number;
-        case "<=" -> value > number;
-        case ">" -> value <= number;
-        case ">=" -> value < number;
-        default -> value != number;
-      };
-    }
-  }
 
   /**
    * Describes the worst of these voters, such as {@code 24 % on app1, above the limit of 5 %}. The
@@ -125,14 +108,14 @@ record Measurement(VoterStatus voter, double value, Optional<Limit> limit) {
   }
 
   private double excess() {
-    return Math.abs(value - limit.map(Limit::number).orElse(0.0));
+    return Math.abs(value - limit.map(Limit::limit).orElse(0.0));
   }
 
   private String text(Check check, int failing, String fault) {
     boolean isNamed = failing == 1 && (fault + ",").contains(" " + name(voter) + ",");
     String place = isNamed ? "" : place(check, name(voter));
     List<String> parts = new ArrayList<>();
-    boolean isFlag = (value == 0 || value == 1) && limit.map(Limit::number).orElse(0.0) <= 1;
+    boolean isFlag = (value == 0 || value == 1) && limit.map(Limit::limit).orElse(0.0) <= 1;
     boolean isHelpful =
         check.unit().isPresent() || check.fault().isEmpty() || (limit.isPresent() && !isFlag);
     if (isHelpful && isPossible(check)) {
@@ -166,21 +149,21 @@ record Measurement(VoterStatus voter, double value, Optional<Limit> limit) {
       return value;
     }
     double shorter = BigDecimal.valueOf(value).round(new MathContext(3)).doubleValue();
-    return limit.filter(one -> shorter == one.number() || !one.isMissedBy(shorter)).isPresent()
+    return limit.filter(one -> shorter == one.limit() || one.of(shorter) != Truth.FAILS).isPresent()
         ? value
         : shorter;
   }
 
   private String missed(Check check, Limit known) {
-    if (value == 0 && known.number() == 0) {
+    if (value == 0 && known.limit() == 0) {
       return "";
     }
-    String number = limitText(check, known.number());
-    if (known.operator().equals("==")) {
+    String number = limitText(check, known.limit());
+    if (known.less() == known.greater()) {
       return " instead of " + number;
     }
-    String side = value > known.number() ? "above" : "below";
-    return ", %s the limit of %s".formatted(value == known.number() ? "at" : side, number);
+    String side = value > known.limit() ? "above" : "below";
+    return ", %s the limit of %s".formatted(value == known.limit() ? "at" : side, number);
   }
 
   /** Keeps all digits of a percentage, and does not repeat a unit that is a noun. */
@@ -213,34 +196,6 @@ record Measurement(VoterStatus voter, double value, Optional<Limit> limit) {
         voter.vote() == Vote.WARNING && check.bands().otherwise() != voter.rating()
             ? check.bands().healthy()
             : check.bands().warning().orElse(check.bands().healthy());
-    List<String> parts = JUNCTION.splitAsStream(condition.text()).toList();
-    for (String part : parts) {
-      Matcher comparison = COMPARISON.matcher(part);
-      if (comparison.matches() && isValue(check, comparison.group(1).strip())) {
-        Optional<Limit> missed =
-            (parts.size() == 1 && condition.test().constant().isPresent()
-                    ? Optional.of(condition.test().constant().getAsDouble())
-                    : constant(comparison.group(3).strip(), condition))
-                .map(number -> new Limit(comparison.group(2), number))
-                .filter(found -> found.isMissedBy(voter.value().getAsDouble()));
-        if (missed.isPresent()) {
-          return missed;
-        }
-      }
-    }
-    return Optional.empty();
-  }
-
-  private static boolean isValue(Check check, String text) {
-    return text.equals("value")
-        || check.question().names().equals(List.of(text))
-        || check.question().value().filter(measure -> measure.text().equals(text)).isPresent();
-  }
-
-  /** Returns a number, or the value of a parameter that the condition lists. */
-  private static Optional<Double> constant(String word, Condition condition) {
-    Matcher parameter =
-        Pattern.compile("(?:^|, )" + Pattern.quote(word) + " = ([^,]+)").matcher(condition.where());
-    return Optional.ofNullable(Numbers.parse(parameter.find() ? parameter.group(1) : word));
+    return condition.missedLimit(check.question(), voter.value().getAsDouble());
   }
 }

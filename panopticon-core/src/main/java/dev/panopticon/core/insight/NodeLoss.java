@@ -261,10 +261,7 @@ final class NodeLoss {
       }
     }
     Voters oneUnnamed = new Voters(check.voters().by(), 1, List.of(), check.voters().silence());
-    Check anonymous =
-        Check.builder(check.id(), check.question(), oneUnnamed, check.bands())
-            .settingsOf(check)
-            .build();
+    Check anonymous = check.toBuilder().voters(oneUnnamed).build();
     Map<List<Integer>, CheckStatus> rated = new LinkedHashMap<>();
     parts.forEach(
         (part, samples) -> {

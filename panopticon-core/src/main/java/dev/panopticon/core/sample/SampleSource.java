@@ -74,8 +74,9 @@ public interface SampleSource {
 
   /**
    * Runs queries that a discovery sends only now and then, and whose text depends on earlier
-   * answers. The default is {@link #fetch}. A source that has read the usual queries in advance, as
-   * a replay does, overrides this to answer the others.
+   * answers. Finding nothing is an ordinary result, which the source need not explain. The default
+   * is {@link #fetch}. A source that has read the usual queries in advance, as a replay does,
+   * overrides this to answer the others. A source that wraps another one should pass the call on.
    */
   default Snapshot search(Collection<Query> queries) {
     return fetch(queries);

@@ -238,13 +238,10 @@ final class Disappearances {
               Fault fault = failing.get(Subject.check(component.id(), check.id()));
               return fault == null
                   ? rated
-                  : Check.builder(
-                          check.id(),
-                          check.question(),
-                          check.voters(),
+                  : check.toBuilder()
+                      .bands(
                           Bands.healthy(Condition.of("nothing to fail without it", row -> false))
                               .withOtherwise(fault.rating()))
-                      .settingsOf(check)
                       .build()
                       .rate(status.scenario().snapshot(), status.cluster().hostLabel());
             })

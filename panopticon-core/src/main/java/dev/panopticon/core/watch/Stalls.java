@@ -6,7 +6,7 @@ import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.internal.traffic.LatencyRule;
-import dev.panopticon.core.internal.traffic.TrafficRule;
+import dev.panopticon.core.internal.traffic.RatedRequests;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.TrackerState.CheckMemory;
 import java.time.Duration;
@@ -72,9 +72,8 @@ final class Stalls {
   private static boolean isUnusual(VoterStatus voter, Check check, Lookup lookup) {
     List<Double> earlier = lookup.means().getOrDefault(voter.voter(), List.of());
     return check
-        .question()
-        .value()
-        .flatMap(value -> TrafficRule.of(value.formula()))
+        .requests()
+        .map(RatedRequests::rule)
         .filter(
             rule ->
                 rule instanceof LatencyRule latency

@@ -28,6 +28,21 @@ import org.junit.jupiter.params.provider.EnumSource;
 class CheckTest {
   private static final Bands THREE_TWO = Bands.healthy(atLeast(3)).withWarning(atLeast(2));
 
+  @Test
+  void builder_afterBuild_changesNeitherTheCheckNorItsCopies() {
+    Check.Builder builder =
+        Check.builder("a", "a", Voters.wholeCluster(), THREE_TWO).fault("is slow");
+    Check first = builder.build();
+
+    Check copy = first.toBuilder().id("b").symptom().build();
+    builder.fault("is down");
+
+    assertThat(List.<Object>of(first.id(), first.fault(), first.isSymptom()))
+        .containsExactly("a", "is slow", false);
+    assertThat(List.<Object>of(copy.id(), copy.fault(), copy.isSymptom()))
+        .containsExactly("b", "is slow", true);
+  }
+
   @ParameterizedTest(name = "{0} is {1}: {2}")
   @CsvSource(
       delimiter = '|',

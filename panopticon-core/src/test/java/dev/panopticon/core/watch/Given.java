@@ -57,11 +57,7 @@ final class Given {
   /** Returns such a check that measures how the requests of users fare. */
   static Check requests(String component, String id, HoldTimes times) {
     Check plain = check(component, id, times);
-    return Check.builder(id, plain.question(), plain.voters(), plain.bands())
-        .settingsOf(plain)
-        .symptom()
-        .idle(Condition.of("never", row -> false))
-        .build();
+    return plain.toBuilder().id(id).symptom().idle(Condition.of("never", row -> false)).build();
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.panopticon.core.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.Question;
 import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
@@ -55,8 +56,7 @@ class StreaksTest {
   })
   void peaksOfAValueAreIgnored(String query, String measured, String expected) {
     Check plain = Given.check("a", "c", Given.times(60, 0, 0, 0));
-    Check check =
-        Check.builder("c", query, plain.voters(), plain.bands()).settingsOf(plain).build();
+    Check check = plain.toBuilder().id("c").question(Question.of(Query.of(query))).build();
     Cluster cluster = Given.cluster(Component.builder("a").check(check));
     assertThat(play(cluster, measured, letter -> Given.answer(WORDS.get(letter))))
         .isEqualTo(expected);

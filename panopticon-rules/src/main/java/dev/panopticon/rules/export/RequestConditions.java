@@ -21,6 +21,7 @@ import dev.panopticon.core.check.Question;
 import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.internal.traffic.FailureRule;
 import dev.panopticon.core.internal.traffic.LatencyRule;
+import dev.panopticon.core.internal.traffic.RatedRequests;
 import dev.panopticon.core.internal.traffic.SteadyRule;
 import dev.panopticon.core.internal.traffic.TrafficRule;
 import dev.panopticon.core.internal.traffic.Window;
@@ -46,7 +47,7 @@ record RequestConditions(TrafficRule rule, List<String> names) {
   /** Returns a check that votes like this one in a single evaluation, and can be translated. */
   static Check translatable(Check check) {
     Question question = check.question();
-    TrafficRule rule = question.value().flatMap(of -> TrafficRule.of(of.formula())).orElse(null);
+    TrafficRule rule = check.requests().map(RatedRequests::rule).orElse(null);
     if (rule == null) {
       return check;
     }
@@ -62,8 +63,9 @@ record RequestConditions(TrafficRule rule, List<String> names) {
             inputs, Optional.empty(), question.joinOn(), question.fold(), question.absent());
     Bands bands = new RequestConditions(rule, counts.names()).bands(check.bands());
     // An idle voter also meets the healthy limit.
-    return Check.builder(check.id(), counts, check.voters(), bands)
-        .settingsOf(check)
+    return check.toBuilder()
+        .question(counts)
+        .bands(bands)
         .idle(new Condition("false", "", NEVER, List.of()))
         .build();
   }

@@ -7,6 +7,7 @@ import dev.panopticon.core.internal.traffic.FailureGuard;
 import dev.panopticon.core.internal.traffic.FailureRule;
 import dev.panopticon.core.internal.traffic.LabelCondition;
 import dev.panopticon.core.internal.traffic.LatencyRule;
+import dev.panopticon.core.internal.traffic.RatedRequests;
 import dev.panopticon.core.internal.traffic.TrafficRule;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
@@ -36,12 +37,7 @@ final class RequestLint implements CheckLint {
 
   @Override
   public void inspect(LintedCheck check) {
-    check
-        .check()
-        .question()
-        .value()
-        .flatMap(value -> TrafficRule.of(value.formula()))
-        .ifPresent(rule -> limits(check, rule));
+    check.check().requests().map(RatedRequests::rule).ifPresent(rule -> limits(check, rule));
     check.loaded().guard().ifPresent(guard -> failures(check, guard));
   }
 

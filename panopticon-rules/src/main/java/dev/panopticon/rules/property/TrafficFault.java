@@ -5,6 +5,7 @@ import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.internal.traffic.FailureRule;
 import dev.panopticon.core.internal.traffic.LatencyRule;
 import dev.panopticon.core.internal.traffic.Limits;
+import dev.panopticon.core.internal.traffic.RatedRequests;
 import dev.panopticon.core.internal.traffic.SteadyRule;
 import dev.panopticon.core.internal.traffic.TrafficRule;
 import dev.panopticon.core.internal.traffic.Window;
@@ -43,7 +44,7 @@ record TrafficFault(
   }
 
   static Optional<TrafficRule> rule(Check check) {
-    return check.question().value().flatMap(value -> TrafficRule.of(value.formula()));
+    return check.requests().map(RatedRequests::rule);
   }
 
   /** Returns the voters that have requests. */

@@ -289,10 +289,7 @@ public record Coverage(List<Goal> goals) {
 
     private Check instrument(Component component, Check check) {
       String path = component.id() + "/" + check.id();
-      Check.Builder builder =
-          Check.builder(
-                  check.id(), check.question(), check.voters(), instrument(path, check.bands()))
-              .settingsOf(check);
+      Check.Builder builder = check.toBuilder().bands(instrument(path, check.bands()));
       check.idle().ifPresent(idle -> builder.idle(recording(idle, band(path, "idle"), "")));
       return builder.build();
     }

@@ -11,6 +11,7 @@ import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.traffic.CounterQueries;
 import dev.panopticon.core.internal.traffic.FailedSeries;
 import dev.panopticon.core.internal.traffic.FailureGuard;
+import dev.panopticon.core.internal.traffic.RatedRequests;
 import dev.panopticon.core.internal.traffic.RequestDefinition;
 import dev.panopticon.core.internal.traffic.TrafficRule;
 import dev.panopticon.core.sample.Answer;
@@ -58,7 +59,7 @@ record RequestQueries(
 
   /** Returns the rule of a request check; empty for other checks. */
   static Optional<TrafficRule> rule(Check check) {
-    return check.question().value().flatMap(value -> TrafficRule.of(value.formula()));
+    return check.requests().map(RatedRequests::rule);
   }
 
   static Optional<RequestQueries> of(Check check) {
@@ -78,14 +79,8 @@ record RequestQueries(
   }
 
   private static RequestQueries read(Check check, TrafficRule rule) {
-    RequestDefinition definition =
-        check
-            .question()
-            .value()
-            .flatMap(value -> RequestDefinition.of(value.formula()))
-            .orElseThrow();
-    Optional<FailureGuard> guard =
-        check.question().value().flatMap(value -> FailureGuard.of(value.formula()));
+    RequestDefinition definition = check.requests().map(RatedRequests::definition).orElseThrow();
+    Optional<FailureGuard> guard = check.requests().flatMap(RatedRequests::guard);
     return new RequestQueries(
         rule,
         definition.requests().selectors(),

@@ -2,7 +2,7 @@ package dev.panopticon.core.internal.plan;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.internal.promql.QueryFacts;
-import dev.panopticon.core.internal.traffic.RequestDefinition;
+import dev.panopticon.core.internal.traffic.RatedRequests;
 import dev.panopticon.core.purpose.Age;
 import dev.panopticon.core.sample.Query;
 import java.util.AbstractCollection;
@@ -82,9 +82,8 @@ public final class PlannedQueries extends AbstractCollection<Query> {
       return Age.LATEST;
     }
     return check
-            .question()
-            .value()
-            .flatMap(value -> RequestDefinition.of(value.formula()))
+            .requests()
+            .map(RatedRequests::definition)
             .filter(definition -> definition.inSteps().contains(query))
             .isPresent()
         ? Age.STEP

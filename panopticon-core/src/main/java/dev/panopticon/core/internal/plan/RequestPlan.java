@@ -3,6 +3,7 @@ package dev.panopticon.core.internal.plan;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.internal.traffic.Need;
+import dev.panopticon.core.internal.traffic.RatedRequests;
 import dev.panopticon.core.internal.traffic.SteadyRule;
 import dev.panopticon.core.internal.traffic.TrafficRule;
 import dev.panopticon.core.purpose.Age;
@@ -18,8 +19,7 @@ import java.util.stream.Stream;
 sealed interface RequestPlan permits WindowPlan, SteadyPlan {
   /** Returns the plan of a check, or nothing if all of its queries are always needed. */
   static Optional<RequestPlan> of(Check check) {
-    Optional<TrafficRule> rule =
-        check.question().value().flatMap(value -> TrafficRule.of(value.formula()));
+    Optional<TrafficRule> rule = check.requests().map(RatedRequests::rule);
     if (rule.orElse(null) instanceof SteadyRule steady) {
       // The traffic of a host is the sum over its instances, which only the evaluation knows.
       return check.voters().by().contains("host") ? Optional.empty() : SteadyPlan.of(check, steady);

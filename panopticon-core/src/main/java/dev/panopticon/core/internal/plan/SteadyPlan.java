@@ -3,6 +3,7 @@ package dev.panopticon.core.internal.plan;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.internal.traffic.Need;
+import dev.panopticon.core.internal.traffic.RatedRequests;
 import dev.panopticon.core.internal.traffic.RequestDefinition;
 import dev.panopticon.core.internal.traffic.SteadyRule;
 import dev.panopticon.core.purpose.Age;
@@ -39,11 +40,7 @@ final class SteadyPlan implements RequestPlan {
 
   static Optional<RequestPlan> of(Check check, SteadyRule rule) {
     Optional<Query> bound =
-        check
-            .question()
-            .value()
-            .flatMap(value -> RequestDefinition.of(value.formula()))
-            .flatMap(RequestDefinition::upperBound);
+        check.requests().map(RatedRequests::definition).flatMap(RequestDefinition::upperBound);
     return check.question().inputs().stream()
         .filter(input -> input.name().equals(SteadyRule.USUAL))
         .map(input -> input.alternatives().get(0))

@@ -5,6 +5,7 @@ import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.internal.traffic.FailureGuard;
 import dev.panopticon.core.internal.traffic.FailureRule;
 import dev.panopticon.core.internal.traffic.Need;
+import dev.panopticon.core.internal.traffic.RatedRequests;
 import dev.panopticon.core.internal.traffic.TrafficRule;
 import dev.panopticon.core.internal.traffic.Window;
 import dev.panopticon.core.sample.Query;
@@ -73,9 +74,8 @@ final class WindowPlan implements RequestPlan {
     }
     Map<Query, Need> needs = needs(voters::need);
     check
-        .question()
-        .value()
-        .flatMap(value -> FailureGuard.of(value.formula()))
+        .requests()
+        .flatMap(RatedRequests::guard)
         .ifPresent(
             guard -> guard.probe().ifPresent(probe -> needs.put(probe, probeNeed(guard, voters))));
     return needs;

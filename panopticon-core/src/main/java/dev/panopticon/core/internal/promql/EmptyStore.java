@@ -11,13 +11,7 @@ import java.util.stream.Collectors;
  * Finds what a query returns from a store without any series. Such a result, like the 1 of {@code
  * absent(up)} or the 0 of {@code count(up) or vector(0)}, does not show that a store has data.
  */
-public final class EmptyStore {
-
-  /**
-   * If a fetch finds nothing, a source reads a day of its series to find out why. In a search that
-   * is an ordinary result, so a search includes this query to say so.
-   */
-  public static final String IS_EXPECTED = "absent(panopticon_no_such_metric)";
+final class EmptyStore {
 
   /** Stands for a value that is not computed here. */
   private static final Set<Double> ANY = Set.of(Double.NaN);

@@ -21,11 +21,6 @@ public record FailureGuard(
     return new FailureGuard(series, series.probe(), series.impossibility(), failures);
   }
 
-  /** Returns the guard of a check, given the formula of its value; empty for other checks. */
-  public static Optional<FailureGuard> of(Object formula) {
-    return formula instanceof TrafficRule.Formula ofRule ? ofRule.guard() : Optional.empty();
-  }
-
   /** Returns why the check cannot see failures. A check that does see some is rated by them. */
   public Optional<String> objection(Snapshot snapshot) {
     return impossibility

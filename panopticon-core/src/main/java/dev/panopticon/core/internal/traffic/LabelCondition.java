@@ -83,6 +83,11 @@ public final class LabelCondition {
     return label;
   }
 
+  /** Returns its matchers. */
+  public List<Matcher> matchers() {
+    return matchers;
+  }
+
   /** Returns whether a request with this value of the label counts as failed. */
   public boolean matches(String value) {
     return selector.matches(Labels.of("m").with(label, value));

@@ -19,12 +19,6 @@ public record RequestDefinition(
     Optional<CounterQueries> measured,
     Optional<Query> upperBound,
     Set<Query> inSteps) {
-  /** Returns the definition of a check, given the formula of its value; empty for other checks. */
-  public static Optional<RequestDefinition> of(Object formula) {
-    return formula instanceof TrafficRule.Formula ofRule
-        ? Optional.of(ofRule.definition())
-        : Optional.empty();
-  }
 
   /** Returns a copy with a change to the label values in all its queries. */
   public RequestDefinition mapQueries(UnaryOperator<String> change) {

@@ -2,28 +2,11 @@ package dev.panopticon.core.internal.traffic;
 
 import dev.panopticon.core.rating.Rating;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /** Rates one voter of a request check by the results of its queries. */
 public sealed interface TrafficRule permits FailureRule, LatencyRule, SteadyRule {
   /** The name of the optional query that lists the voters. */
   String TARGETS = "targets";
-
-  /** The formula of a check's value, if a rule rates that check. */
-  interface Formula {
-    /** Returns the rule. */
-    TrafficRule rule();
-
-    /** Returns the counters of the check. */
-    RequestDefinition definition();
-
-    /** Returns the guard of a check on failed requests. */
-    Optional<FailureGuard> guard();
-
-    /** Returns a copy with a change to the label values in all its queries. */
-    Formula mapQueries(UnaryOperator<String> change);
-  }
 
   /** The results of the queries of one voter, by name. */
   interface Numbers {
@@ -32,11 +15,6 @@ public sealed interface TrafficRule permits FailureRule, LatencyRule, SteadyRule
 
     /** Returns whether a query has a result. */
     boolean has(String name);
-  }
-
-  /** Returns the rule of a check, given the formula of its value; empty for other checks. */
-  static Optional<TrafficRule> of(Object formula) {
-    return formula instanceof Formula ofRule ? Optional.of(ofRule.rule()) : Optional.empty();
   }
 
   /** Returns the short window. */

@@ -1,7 +1,6 @@
 package dev.panopticon.prometheus.internal.query;
 
 import dev.panopticon.core.internal.plan.QueryAges;
-import dev.panopticon.core.internal.promql.EmptyStore;
 import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.QueryFacts;
@@ -32,7 +31,7 @@ import java.util.function.UnaryOperator;
  */
 public final class DataHistory {
   private static final Query JOBS = Query.of("group by (job) (up)");
-  private static final Query OF_SEARCH = Query.of(EmptyStore.IS_EXPECTED);
+
   private static final int MAX_NAMED = 5;
 
   /** A job that pushes its samples has one of these series instead of {@code up}. */
@@ -68,9 +67,9 @@ public final class DataHistory {
     Map<Integer, List<Query>> open = new TreeMap<>();
     for (int i = 0; i < snapshots.size(); i++) {
       Set<Query> queries = snapshots.get(i).answers().keySet();
-      // A search of the past often finds nothing, which needs no explanation.
+
       Snapshot all = snapshots.get(i);
-      if (!queries.contains(OF_SEARCH) && hasNothingNow(all, isReadNow)) {
+      if (hasNothingNow(all, isReadNow)) {
         open.put(i, pastByQueries.computeIfAbsent(queries, DataHistory::past));
       }
     }

@@ -14,7 +14,6 @@ import dev.panopticon.rules.internal.inventory.StackChoice;
 import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
 import dev.panopticon.rules.internal.loader.ComponentKind;
-import dev.panopticon.rules.internal.loader.Components;
 import dev.panopticon.rules.internal.loader.Family;
 import dev.panopticon.rules.internal.loader.FamilyRules;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
@@ -177,13 +176,12 @@ final class DockerOwners {
     Map<String, String> labels = new HashMap<>(found.labels());
     labels.putAll(own.labels());
     Component both =
-        Components.copy(
-                own,
+        own.toBuilder()
+            .checks(
                 Stream.concat(
                         own.checks().stream().map(one -> withStepOf(found, one)),
                         added.stream().map(LoadedCheck::check))
-                    .toList(),
-                own.dependencies())
+                    .toList())
             .labels(labels)
             .changes(found.changes())
             .reasons(found.reasons())
@@ -201,8 +199,7 @@ final class DockerOwners {
     Matcher own = UNIT_LOG.matcher(about.runbook());
     Matcher command = FIRST_COMMAND.matcher(service.about().runbook());
     return own.find() && command.find()
-        ? Check.builder(check.id(), check.question(), check.voters(), check.bands())
-            .settingsOf(check)
+        ? check.toBuilder()
             .about(
                 new About(
                     about.title(),

@@ -167,9 +167,7 @@ final class Expansion {
         Component.builder(family.id())
             .check(new FamilyComponent(family, found(family)).check(problem))
             .build();
-    return Components.copy(component, component.checks(), component.dependencies())
-        .extend(base)
-        .build();
+    return component.toBuilder().extend(base).build();
   }
 
   /**
@@ -311,7 +309,7 @@ final class Expansion {
             .toList();
     return all.equals(component.dependencies())
         ? component
-        : Components.copy(component, component.checks(), all).build();
+        : component.toBuilder().dependencies(all).build();
   }
 
   List<Component> components() {

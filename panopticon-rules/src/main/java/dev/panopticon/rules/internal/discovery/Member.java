@@ -6,7 +6,6 @@ import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Dependency;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.internal.text.Text;
-import dev.panopticon.rules.internal.loader.Components;
 import dev.panopticon.rules.internal.loader.Dependencies;
 import dev.panopticon.rules.internal.loader.Family;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
@@ -114,7 +113,7 @@ record Member(Optional<LoadedComponent> loaded, String problem, Map<String, Writ
             });
     String title = identity.name().equals(identity.id()) ? "" : Text.visible(identity.name());
     return member.with(
-        Components.copy(read, read.checks(), read.dependencies())
+        read.toBuilder()
             .about(
                 new About(
                     hasOwnTitle ? about.title() : title,
@@ -155,7 +154,9 @@ record Member(Optional<LoadedComponent> loaded, String problem, Map<String, Writ
     Stream.concat(first.dependencies().stream(), second.dependencies().stream())
         .forEach(edge -> edges.putIfAbsent(edge.on(), edge));
     Component.Builder both =
-        Components.copy(first, checks.stream().map(LoadedCheck::check).toList(), edges.values())
+        first.toBuilder()
+            .checks(checks.stream().map(LoadedCheck::check).toList())
+            .dependencies(edges.values())
             .about(first.about().equals(About.nothing()) ? second.about() : first.about())
             .displayGroup(
                 first.displayGroup().isEmpty() ? second.displayGroup() : first.displayGroup())
@@ -174,10 +175,6 @@ record Member(Optional<LoadedComponent> loaded, String problem, Map<String, Writ
   static LoadedCheck renamed(LoadedCheck loaded, String id) {
     Check check = loaded.check();
     return new LoadedCheck(
-        Check.builder(id, check.question(), check.voters(), check.bands())
-            .settingsOf(check)
-            .build(),
-        new Scalar(id, true, loaded.id().layout()),
-        loaded.map());
+        check.toBuilder().id(id).build(), new Scalar(id, true, loaded.id().layout()), loaded.map());
   }
 }

@@ -11,7 +11,6 @@ import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.rules.internal.inventory.Owners;
 import dev.panopticon.rules.internal.inventory.Sign;
 import dev.panopticon.rules.internal.loader.BackendChecks;
-import dev.panopticon.rules.internal.loader.Components;
 import dev.panopticon.rules.internal.loader.FamilyRules;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
@@ -137,8 +136,7 @@ record MemberChecks(WorkloadChoice choice, WorkloadPlaces.Placement placement) {
     return isDefault
             && (check.isUp() || check.id().equals("restarts"))
             && own.worse().compareTo(ofPods) < 0
-        ? Check.builder(check.id(), check.question(), check.voters(), check.bands())
-            .settingsOf(check)
+        ? check.toBuilder()
             .holdTimes(new HoldTimes(ofPods, own.better(), own.unknownGrace(), own.flapping()))
             .build()
         : check;
@@ -180,10 +178,9 @@ record MemberChecks(WorkloadChoice choice, WorkloadPlaces.Placement placement) {
         choice.docker().isPresent() && rules.reader().defaults().section("labels").has("team");
     String team = read.labels().getOrDefault("team", hasTeam ? "" : choice.team());
     Component component =
-        Components.copy(
-                read,
-                List.copyOf(checks.values()),
-                choice.isRemoved() ? List.of() : read.dependencies())
+        read.toBuilder()
+            .checks(List.copyOf(checks.values()))
+            .dependencies(choice.isRemoved() ? List.of() : read.dependencies())
             .labels(team.isEmpty() ? Map.of() : Map.of("team", team))
             .build();
     return new LoadedComponent(

@@ -5,14 +5,14 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Measure;
 import dev.panopticon.core.check.Question;
 import dev.panopticon.core.check.Question.Input;
-import dev.panopticon.core.check.Row;
+import dev.panopticon.core.check.Unit;
 import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.cluster.Dependency;
 import dev.panopticon.core.cluster.Reason;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.internal.lazy.MappedList;
 import dev.panopticon.core.internal.promql.LabelMatcher;
-import dev.panopticon.core.internal.traffic.TrafficRule;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
@@ -32,7 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -94,24 +93,40 @@ final class MemberValues {
     static Optional<Template> of(Member member) {
       return member
           .loaded()
-          .filter(one -> one.checks().stream().noneMatch(check -> compilesName(check, one)))
+          .filter(
+              one ->
+                  one.checks().stream()
+                      .flatMap(check -> compiledStrings(check, one))
+                      .noneMatch(text -> text.contains(MARK)))
           .filter(one -> one.component().group().isEmpty())
           .map(any -> new Template(member));
     }
 
-    private static boolean compilesName(LoadedCheck loaded, LoadedComponent component) {
+    /** Returns the strings that are compiled into a check, where no name can be filled in later. */
+    private static Stream<String> compiledStrings(LoadedCheck loaded, LoadedComponent component) {
       Set<String> words =
           LoadedCheck.EXPRESSIONS.stream()
               .flatMap(key -> Stream.of(loaded.map().text(key).split("\\W+", -1)))
               .collect(Collectors.toSet());
-      return loaded.check().voters().toString().contains(MARK)
-          || loaded.guard().stream()
-              .flatMap(one -> one.series().conditions())
-              .anyMatch(one -> one.toString().contains(MARK))
-          || loaded.check().unit().toString().contains(MARK)
-          || component.parameters().valuesOf(loaded.id().text(), loaded.map()).entrySet().stream()
-              .anyMatch(
-                  one -> words.contains(one.getKey()) && one.getValue().toString().contains(MARK));
+      Check check = loaded.check();
+      return Stream.of(
+              check.voters().by().stream(),
+              check.voters().names().stream(),
+              check.unit().map(Unit::name).stream(),
+              loaded.guard().stream()
+                  .flatMap(one -> one.series().conditions())
+                  .flatMap(one -> one.matchers().stream())
+                  .flatMap(one -> Stream.of(one.label(), one.value())),
+              component.parameters().valuesOf(loaded.id().text(), loaded.map()).entrySet().stream()
+                  .filter(one -> words.contains(one.getKey()))
+                  .flatMap(
+                      one ->
+                          one.getValue() instanceof List<?> list
+                              ? list.stream()
+                              : Stream.of(one.getValue()))
+                  .filter(String.class::isInstance)
+                  .map(String.class::cast))
+          .flatMap(strings -> strings);
     }
   }
 
@@ -214,8 +229,8 @@ final class MemberValues {
     Question question =
         new Question(
             inputs, old.value().map(this::measure), old.joinOn(), old.fold(), old.absent());
-    return Check.builder(template.id(), question, template.voters(), template.bands())
-        .settingsOf(template)
+    return template.toBuilder()
+        .question(question)
         .about(about(template.about()))
         .fault(text(template.fault()))
         .exclusion(template.exclusion().withTargets(texts(template.exclusion().targets())))
@@ -223,11 +238,14 @@ final class MemberValues {
         .build();
   }
 
-  @SuppressWarnings("unchecked") // a formula's copy has its class
+  /** Only a request check has queries in its measure. */
   private Measure measure(Measure template) {
-    return template.formula() instanceof TrafficRule.Formula formula
-        ? new Measure(template.text(), (ToDoubleFunction<Row>) formula.mapQueries(this::text))
-        : template;
+    return template.requests().isEmpty()
+        ? template
+        : new Measure(
+            template.text(),
+            template.formula(),
+            template.requests().map(one -> one.mapQueries(this::text)));
   }
 
   private Component component(LoadedComponent loaded, List<LoadedCheck> checks) {
@@ -246,19 +264,24 @@ final class MemberValues {
                         queries(one.unreached()),
                         queries(one.interrupted())))
             .toList();
-    Component.Builder filled =
-        Component.builder(text(old.id()))
-            .about(about(old.about()))
-            .displayGroup(text(old.displayGroup()))
-            .labels(texts(old.labels()))
-            .pages(old.pages())
-            .changes(changes)
-            .reasons(reasons(old.reasons(), values))
-            .position(new Position(texts(old.position().stacks()), proxies));
-    old.checks().forEach(one -> filled.check(known.computeIfAbsent(one.id(), id -> check(one))));
-    old.dependencies().forEach(edge -> filled.dependsOn(text(edge.on()), edge.impact()));
-    old.atMost().ifPresent(filled::atMost);
-    return (old.representsMachines() ? filled.machines() : filled).build();
+    return old.toBuilder()
+        .id(text(old.id()))
+        .about(about(old.about()))
+        .displayGroup(text(old.displayGroup()))
+        .labels(texts(old.labels()))
+        .withoutReasonsAndChanges()
+        .changes(changes)
+        .reasons(reasons(old.reasons(), values))
+        .position(new Position(texts(old.position().stacks()), proxies))
+        .checks(
+            old.checks().stream()
+                .map(one -> known.computeIfAbsent(one.id(), id -> check(one)))
+                .toList())
+        .dependencies(
+            old.dependencies().stream()
+                .map(edge -> new Dependency(text(edge.on()), edge.impact()))
+                .toList())
+        .build();
   }
 
   private ComponentSource source(ComponentSource old, Template template) {

@@ -14,7 +14,7 @@ import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.core.internal.traffic.CounterQueries;
 import dev.panopticon.core.internal.traffic.FailureGuard;
-import dev.panopticon.core.internal.traffic.RequestDefinition;
+import dev.panopticon.core.internal.traffic.RatedRequests;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
@@ -359,14 +359,14 @@ record RuleGaps(
   }
 
   private static Optional<FailureGuard> guard(Check check) {
-    return check.question().value().flatMap(value -> FailureGuard.of(value.formula()));
+    return check.requests().flatMap(RatedRequests::guard);
   }
 
   /** Returns the counter of a request check, and that of its failures if it is a separate one. */
   private static List<String> counters(Check check) {
     boolean isSeparate =
         guard(check).filter(one -> one.series().selections().isEmpty()).isPresent();
-    return check.question().value().flatMap(value -> RequestDefinition.of(value.formula())).stream()
+    return check.requests().map(RatedRequests::definition).stream()
         .flatMap(
             one ->
                 Stream.concat(

@@ -6,7 +6,7 @@ import dev.panopticon.core.check.Row;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.internal.text.Conventions;
-import dev.panopticon.core.internal.traffic.TrafficRule;
+import dev.panopticon.core.internal.traffic.RatedRequests;
 import dev.panopticon.core.internal.traffic.Window;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Labels;
@@ -106,9 +106,8 @@ record SharedChecks(
     List<String> names = check.question().names();
     return check.meaning() == Meaning.REQUESTS
         && check
-            .question()
-            .value()
-            .flatMap(value -> TrafficRule.of(value.formula()))
+            .requests()
+            .map(RatedRequests::rule)
             .map(
                 rule ->
                     Stream.of(Window.recent(rule.window()), Window.MEDIUM)
@@ -118,10 +117,7 @@ record SharedChecks(
   }
 
   private static Check limited(Check check, Function<Row, Rating> worstVote) {
-    return Check.builder(check.id(), check.question(), check.voters(), check.bands())
-        .settingsOf(check)
-        .worstVote(worstVote)
-        .build();
+    return check.toBuilder().worstVote(worstVote).build();
   }
 
   /**

@@ -27,7 +27,6 @@ import dev.panopticon.rules.internal.inventory.Linker;
 import dev.panopticon.rules.internal.inventory.Owners;
 import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
-import dev.panopticon.rules.internal.loader.Components;
 import dev.panopticon.rules.internal.loader.FamilyRules;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.WorkloadRules;
@@ -205,9 +204,8 @@ final class WorkloadComponents {
     found.forEach(edges::putIfAbsent);
     edges.remove(component.id());
     return loaded.with(
-        Components.copy(
-                component,
-                component.checks(),
+        component.toBuilder()
+            .dependencies(
                 edges.entrySet().stream()
                     .map(edge -> new Dependency(edge.getKey(), edge.getValue()))
                     .toList())
@@ -350,13 +348,7 @@ final class WorkloadComponents {
         .flatMap(any -> workloads.main().loaded().component().checks().stream())
         .filter(Check::isUp)
         .findFirst()
-        .map(
-            agents ->
-                Check.builder(agents.id(), agents.question(), agents.voters(), agents.bands())
-                    .settingsOf(agents)
-                    .means(Meaning.DISCOVERY)
-                    .unknownBecause(problem)
-                    .build())
+        .map(agents -> agents.toBuilder().means(Meaning.DISCOVERY).unknownBecause(problem).build())
         .orElseGet(() -> checkOfKubernetes(problem));
   }
 

@@ -1,8 +1,11 @@
 package dev.panopticon.rules.internal.expression;
 
 import dev.panopticon.core.check.Condition;
+import dev.panopticon.core.check.Condition.Limit;
 import dev.panopticon.core.check.Condition.Test;
 import dev.panopticon.core.check.Condition.Truth;
+import dev.panopticon.core.check.Measure;
+import dev.panopticon.core.check.Question;
 import dev.panopticon.core.check.Row;
 import dev.panopticon.rules.internal.expression.Expression.Numeric;
 import dev.panopticon.rules.internal.expression.Expression.Text;
@@ -53,6 +56,18 @@ public sealed interface CompiledTest extends Test {
       double one = Numeric.value(left, row);
       double other = Numeric.value(right, row);
       return results[(one <= other ? LESS : 0) + (one >= other ? GREATER : 0)];
+    }
+
+    @Override
+    public List<Limit> limitsOfValue(Question question) {
+      int place = question.names().size() - 1;
+      Object value = question.value().map(Measure::formula).orElse(null);
+      if (left.equals(value) && right instanceof Numeric.Constant limit) {
+        return List.of(new Limit(place, limit.number(), less(), equal(), greater()));
+      }
+      return right.equals(value) && left instanceof Numeric.Constant limit
+          ? List.of(new Limit(place, limit.number(), greater(), equal(), less()))
+          : List.of();
     }
 
     /** Returns the left operand. */
@@ -111,7 +126,25 @@ public sealed interface CompiledTest extends Test {
   record Not(Test test) implements CompiledTest {
     @Override
     public Truth of(Row row) {
-      return switch (Condition.of(test, row)) {
+      return opposite(Condition.of(test, row));
+    }
+
+    @Override
+    public List<Limit> limitsOfValue(Question question) {
+      return test.limitsOfValue(question).stream()
+          .map(
+              one ->
+                  new Limit(
+                      one.place(),
+                      one.limit(),
+                      opposite(one.less()),
+                      opposite(one.equal()),
+                      opposite(one.greater())))
+          .toList();
+    }
+
+    private static Truth opposite(Truth truth) {
+      return switch (truth) {
         case HOLDS -> Truth.FAILS;
         case FAILS -> Truth.HOLDS;
         case UNDEFINED -> Truth.UNDEFINED;
@@ -140,6 +173,18 @@ public sealed interface CompiledTest extends Test {
         truth = Condition.of(parts[i], row);
       }
       return truth;
+    }
+
+    /** A choice of several values, as in {@code oneOf}, has no single limit. */
+    @Override
+    public List<Limit> limitsOfValue(Question question) {
+      List<Limit> limits =
+          parts().stream().flatMap(part -> part.limitsOfValue(question).stream()).toList();
+      boolean isChoice =
+          goOn == Truth.FAILS
+              && limits.size() > 1
+              && limits.stream().allMatch(one -> one.less() == one.greater());
+      return isChoice ? List.of() : limits;
     }
 
     /** Returns the tests, of which there is at least one. */

@@ -151,8 +151,6 @@ final class AbsentTargets {
     Question old = check.question();
     List<Input> inputs = old.inputs().stream().map(change).toList();
     Question question = new Question(inputs, old.value(), old.joinOn(), old.fold(), old.absent());
-    return Check.builder(check.id(), question, check.voters(), check.bands())
-        .settingsOf(check)
-        .build();
+    return check.toBuilder().question(question).build();
   }
 }

@@ -186,10 +186,7 @@ public record BackendChecks(
                                         service.source().map(), context.of(service.parameters()))
                                     .inNamespace(one.runbook())))
                     .toList();
-    return Components.copy(own, checks, own.dependencies())
-        .reasons(reasons)
-        .position(position)
-        .build();
+    return own.toBuilder().checks(checks).reasons(reasons).position(position).build();
   }
 
   /**
@@ -218,11 +215,7 @@ public record BackendChecks(
     if (!Components.needs(proxy).contains(service)) {
       dependencies.add(proxy.id(), service, place);
       components.put(
-          proxy.id(),
-          loaded.with(
-              Components.copy(proxy, proxy.checks(), proxy.dependencies())
-                  .dependsOn(service, Impact.soft())
-                  .build()));
+          proxy.id(), loaded.with(proxy.toBuilder().dependsOn(service, Impact.soft()).build()));
     }
   }
 }

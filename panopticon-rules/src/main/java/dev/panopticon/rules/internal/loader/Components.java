@@ -15,31 +15,9 @@ import java.util.Set;
 public final class Components {
   private Components() {}
 
-  /** Returns a builder with the settings of a component, but other checks and dependencies. */
-  public static Component.Builder copy(
-      Component component, List<Check> checks, Collection<Dependency> dependencies) {
-    Component.Builder copy =
-        Component.builder(component.id())
-            .about(component.about())
-            .displayGroup(component.displayGroup())
-            .labels(component.labels())
-            .pages(component.pages())
-            .changes(component.changes())
-            .reasons(component.reasons())
-            .position(component.position());
-    checks.forEach(copy::check);
-    dependencies.forEach(edge -> copy.dependsOn(edge.on(), edge.impact()));
-    component.group().ifPresent(copy::group);
-    component.atMost().ifPresent(copy::atMost);
-    if (component.representsMachines()) {
-      copy.machines();
-    }
-    return copy;
-  }
-
   /** Returns a copy of a component with other checks. */
   public static Component withChecks(List<Check> checks, Component component) {
-    return copy(component, checks, component.dependencies()).build();
+    return component.toBuilder().checks(checks).build();
   }
 
   /** Returns a component without its dependencies on some others. */
@@ -48,7 +26,7 @@ public final class Components {
         component.dependencies().stream().filter(edge -> !ids.contains(edge.on())).toList();
     return kept.equals(component.dependencies())
         ? component
-        : copy(component, component.checks(), kept).build();
+        : component.toBuilder().dependencies(kept).build();
   }
 
   /** Returns the ids of the dependencies and members of a component. */

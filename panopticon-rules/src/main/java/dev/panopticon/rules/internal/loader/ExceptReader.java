@@ -175,10 +175,7 @@ record ExceptReader(MappingReader fields, Context context) {
   }
 
   private static Check with(Check check, Exclusion exclusion) {
-    return Check.builder(check.id(), check.question(), check.voters(), check.bands())
-        .settingsOf(check)
-        .exclusion(exclusion)
-        .build();
+    return check.toBuilder().exclusion(exclusion).build();
   }
 
   /** Returns the main selector of a check, for the series with a value that it leaves out. */

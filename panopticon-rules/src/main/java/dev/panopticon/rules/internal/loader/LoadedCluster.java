@@ -5,6 +5,7 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.internal.traffic.FailureGuard;
+import dev.panopticon.core.internal.traffic.RatedRequests;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.rules.internal.expression.ExpressionCompiler;
 import dev.panopticon.rules.internal.expression.ExpressionNode;
@@ -196,7 +197,7 @@ public record LoadedCluster(
 
     /** Returns what it counts as failed, if it is a check on failed requests. */
     public Optional<FailureGuard> guard() {
-      return check.question().value().flatMap(value -> FailureGuard.of(value.formula()));
+      return check.requests().flatMap(RatedRequests::guard);
     }
 
     /** Returns the labels of samples that its expressions read, by where each name stands. */

@@ -4,6 +4,7 @@ import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.internal.traffic.FailureRule;
 import dev.panopticon.core.internal.traffic.LatencyRule;
 import dev.panopticon.core.internal.traffic.Limits;
+import dev.panopticon.core.internal.traffic.RatedRequests;
 import dev.panopticon.core.internal.traffic.TrafficRule;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
@@ -88,13 +89,7 @@ record ServiceLimits(Context ofProxy) {
     TrafficRule rule =
         service.checks().stream()
             .map(LoadedCheck::check)
-            .flatMap(
-                check ->
-                    check
-                        .question()
-                        .value()
-                        .flatMap(value -> TrafficRule.of(value.formula()))
-                        .stream())
+            .flatMap(check -> check.requests().map(RatedRequests::rule).stream())
             .filter(one -> isLatency ? one instanceof LatencyRule : one instanceof FailureRule)
             .min(
                 Comparator.comparing(

@@ -147,7 +147,8 @@ public final class Stacks {
         doubtful.add(other.id());
       }
     }
-    return Components.copy(component, component.checks(), edges.values())
+    return component.toBuilder()
+        .dependencies(edges.values())
         .position(
             new Position(
                 part.stacks(),

@@ -37,9 +37,6 @@ public record TestNamespaces(List<String> patterns) {
 
   /** Returns a check of a workload in such a namespace. */
   public static Check limited(Check check) {
-    return Check.builder(check.id(), check.question(), check.voters(), check.bands())
-        .settingsOf(check)
-        .atMost(Rating.WARNING)
-        .build();
+    return check.toBuilder().atMost(Rating.WARNING).build();
   }
 }

@@ -13,8 +13,7 @@ import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.internal.traffic.FailedSeries;
-import dev.panopticon.core.internal.traffic.RequestDefinition;
-import dev.panopticon.core.internal.traffic.TrafficRule;
+import dev.panopticon.core.internal.traffic.RatedRequests;
 import dev.panopticon.rules.internal.inventory.FoundWorkload;
 import dev.panopticon.rules.internal.inventory.Sign;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
@@ -193,7 +192,9 @@ public record WorkloadTemplate(
               .toList();
       String all =
           labelled.isEmpty()
-              ? RequestDefinition.of(one.check().question().value().orElseThrow().formula())
+              ? one.check()
+                  .requests()
+                  .map(RatedRequests::definition)
                   .orElseThrow()
                   .requests()
                   .selectors()
@@ -256,9 +257,7 @@ public record WorkloadTemplate(
       return Subject.SCRAPED_PODS;
     }
     if (readsJob(check)) {
-      return check.question().value().flatMap(value -> TrafficRule.of(value.formula())).isPresent()
-          ? Subject.REQUESTS
-          : Subject.TARGETS;
+      return check.requests().isPresent() ? Subject.REQUESTS : Subject.TARGETS;
     }
     return check.isSymptom() && selectsBy(WorkloadStandIns.HOSTS, check)
         ? Subject.CALLERS

@@ -131,12 +131,11 @@ public final class NoData {
 
   /** Returns the selectors for which a complete answer shows no series in a period. */
   public static Set<String> unseen(SampleSource source, Stream<String> selectors, String period) {
-    SampleSource searching =
-        queries ->
-            source.fetch(Stream.concat(queries.stream(), Stream.of(Answers.NEVER_EMPTY)).toList());
     Map<String, Answer> answers =
         Answers.fetch(
-            searching, selectors, one -> "group(last_over_time(%s[%s]))".formatted(one, period));
+            source::search,
+            selectors,
+            one -> "group(last_over_time(%s[%s]))".formatted(one, period));
     answers.values().removeIf(one -> !isEmpty(one));
     return answers.keySet();
   }

@@ -1,6 +1,5 @@
 package dev.panopticon.rules.internal.promql;
 
-import dev.panopticon.core.internal.promql.EmptyStore;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
@@ -16,8 +15,6 @@ import java.util.stream.Stream;
 
 /** Reads the answers to queries, where a failure needs no handling of its own. */
 public final class Answers {
-  /** Tells the source that it need not explain why the other answers of a fetch are empty. */
-  public static final Query NEVER_EMPTY = Query.of(EmptyStore.IS_EXPECTED);
 
   private Answers() {}
 

@@ -7,7 +7,6 @@ import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.RootCause;
-import dev.panopticon.core.internal.promql.EmptyStore;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
@@ -21,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -215,11 +213,8 @@ class PrometheusIT {
             .map(Query::of)
             .collect(Collectors.toSet());
     Map<String, Answer> answers = new LinkedHashMap<>();
-    // The server may have no series, which a source would otherwise report as a failure.
-    Set<Query> search = new HashSet<>(queries);
-    search.add(Query.of(EmptyStore.IS_EXPECTED));
-    source.fetch(search).answers().forEach((query, answer) -> answers.put(query.text(), answer));
-    answers.remove(EmptyStore.IS_EXPECTED);
+    // The server may have no series, which a fetch would report as a failure.
+    source.search(queries).answers().forEach((query, answer) -> answers.put(query.text(), answer));
     assertThat(answers).hasSameSizeAs(queries);
     return answers;
   }

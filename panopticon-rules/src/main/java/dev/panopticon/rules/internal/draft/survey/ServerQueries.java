@@ -8,7 +8,6 @@ import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.internal.draft.site.RefusalException;
-import dev.panopticon.rules.internal.promql.Answers;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,7 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Queries to a server about the series of one cluster. */
 public final class ServerQueries {
@@ -92,9 +90,7 @@ public final class ServerQueries {
     }
     Map<String, Query> asked = new LinkedHashMap<>();
     queries.forEach(query -> asked.put(query, Query.of(ParsedQuery.addMatchers(matchers, query))));
-    Snapshot snapshot =
-        source.fetch(
-            Stream.concat(asked.values().stream(), Stream.of(Answers.NEVER_EMPTY)).toList());
+    Snapshot snapshot = source.search(List.copyOf(asked.values()));
     Map<String, List<Sample>> answers = new LinkedHashMap<>();
     for (Map.Entry<String, Query> query : asked.entrySet()) {
       answers.put(query.getKey(), samples(snapshot.answer(query.getValue())));

@@ -24,7 +24,16 @@ final class RememberingSource implements SampleSource {
   }
 
   @Override
-  public synchronized Snapshot fetch(Collection<Query> queries) {
+  public Snapshot fetch(Collection<Query> queries) {
+    return remembered(queries, server::fetch);
+  }
+
+  @Override
+  public Snapshot search(Collection<Query> queries) {
+    return remembered(queries, server::search);
+  }
+
+  private synchronized Snapshot remembered(Collection<Query> queries, SampleSource ask) {
     for (Snapshot earlier : snapshots) {
       if (queries.stream().map(earlier::answer).allMatch(RememberingSource::isComplete)) {
         Map<Query, Answer> answers = new LinkedHashMap<>();
@@ -32,7 +41,7 @@ final class RememberingSource implements SampleSource {
         return earlier.with(answers);
       }
     }
-    Snapshot fetched = server.fetch(queries);
+    Snapshot fetched = ask.fetch(queries);
     snapshots.add(fetched);
     return fetched;
   }

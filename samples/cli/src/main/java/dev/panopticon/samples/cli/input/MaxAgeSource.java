@@ -20,7 +20,15 @@ import java.util.Map;
 record MaxAgeSource(SampleSource source, Duration maxAge, Clock clock) implements SampleSource {
   @Override
   public Snapshot fetch(Collection<Query> queries) {
-    Snapshot snapshot = source.fetch(queries);
+    return ifRecent(source.fetch(queries));
+  }
+
+  @Override
+  public Snapshot search(Collection<Query> queries) {
+    return ifRecent(source.search(queries));
+  }
+
+  private Snapshot ifRecent(Snapshot snapshot) {
     Duration age = Duration.between(snapshot.at(), clock.instant());
     if (age.compareTo(maxAge) <= 0) {
       return snapshot;

@@ -7,6 +7,7 @@ import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.internal.traffic.FailureRule;
 import dev.panopticon.core.internal.traffic.LatencyRule;
+import dev.panopticon.core.internal.traffic.RatedRequests;
 import dev.panopticon.core.internal.traffic.TrafficRule;
 import dev.panopticon.core.internal.traffic.Window;
 import java.math.BigDecimal;
@@ -69,9 +70,8 @@ public final class Traffic {
   private static <T extends TrafficRule> Optional<T> rule(CheckStatus status, Class<T> kind) {
     return status
         .check()
-        .question()
-        .value()
-        .flatMap(value -> TrafficRule.of(value.formula()))
+        .requests()
+        .map(RatedRequests::rule)
         .filter(kind::isInstance)
         .map(kind::cast);
   }
