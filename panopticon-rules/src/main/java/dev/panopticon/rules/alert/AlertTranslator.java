@@ -212,12 +212,10 @@ record AlertTranslator(AlertVoters voters) {
   private Measure compared(Binary comparison, QueryText alert) throws NoCheckException {
     Optional<Threshold> threshold = threshold(comparison, alert);
     if (threshold.isEmpty()) {
-      return hasDifference(comparison, alert)
-          ? measure(difference(comparison, alert))
-          : counted(alert);
+      return hasDifference(comparison) ? measure(difference(comparison, alert)) : counted(alert);
     }
     Threshold bound = threshold.get();
-    PromqlExpression value = value(comparison, alert);
+    PromqlExpression value = value(comparison);
     if (Double.isNaN(bound.bound()) || Double.isInfinite(bound.bound())) {
       return counted(alert);
     }
@@ -236,7 +234,7 @@ record AlertTranslator(AlertVoters voters) {
     if (hasAbsence(value)) {
       return counted(alert);
     }
-    boolean mayBeNan = PresenceQuery.mayBeNan(value, alert);
+    boolean mayBeNan = PresenceQuery.mayBeNan(value);
     boolean mayBeMissing = mayBeNan || PresenceQuery.isFiltered(value);
     boolean isNumber = !mayBeNan || threshold.comparison().equals("!="); // NaN != 1 fires
     return new Measure(
@@ -250,7 +248,7 @@ record AlertTranslator(AlertVoters voters) {
   /** Returns a query that is 0 for each sample of another one. */
   private static String zero(String presence) {
     QueryText query = QueryText.of(presence);
-    return PresenceQuery.mayBeNan(query.root(), query)
+    return PresenceQuery.mayBeNan(query.root())
         ? "%s > bool +Inf".formatted(QueryText.asOperandOf("<", presence))
         : "0 * " + QueryText.asOperandOf("*", presence);
   }
@@ -278,15 +276,15 @@ record AlertTranslator(AlertVoters voters) {
         : Optional.empty();
   }
 
-  private static PromqlExpression value(Binary comparison, QueryText alert) {
+  private static PromqlExpression value(Binary comparison) {
     return comparison.right().constant().isPresent() ? comparison.left() : comparison.right();
   }
 
   /** Returns whether two equal values always differ by 0: infinite ones do not. */
-  private static boolean hasDifference(Binary comparison, QueryText alert) {
+  private static boolean hasDifference(Binary comparison) {
     return !comparison.operator().endsWith("=")
         || comparison.operator().equals("!=")
-        || !PresenceQuery.mayBeNan(comparison, alert);
+        || !PresenceQuery.mayBeNan(comparison);
   }
 
   /** Returns {@code A - B > 0} for {@code A > B}. */
@@ -341,7 +339,7 @@ record AlertTranslator(AlertVoters voters) {
       return counted(alert);
     }
     Optional<Threshold> threshold = threshold(comparison, alert);
-    if (threshold.isEmpty() && !hasDifference(comparison, alert)) {
+    if (threshold.isEmpty() && !hasDifference(comparison)) {
       return counted(alert);
     }
     if (threshold.isEmpty()) {
@@ -353,7 +351,7 @@ record AlertTranslator(AlertVoters voters) {
                       ParsedQuery.Edit.replace(comparison, difference(comparison, alert).whole())));
       return filtered(QueryText.of(changed));
     }
-    PromqlExpression value = value(comparison, alert);
+    PromqlExpression value = value(comparison);
     double bound = threshold.get().bound();
     if (hasAbsence(value) || Double.isNaN(bound) || Double.isInfinite(bound)) {
       return counted(alert);

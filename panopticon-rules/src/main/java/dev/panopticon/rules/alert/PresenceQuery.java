@@ -88,11 +88,11 @@ record PresenceQuery(QueryText query) {
   }
 
   /** Returns whether a query may have samples that are no numbers, as 0/0 is. */
-  static boolean mayBeNan(PromqlExpression part, QueryText query) {
-    return part.all().stream().anyMatch(one -> isNan(one, query));
+  static boolean mayBeNan(PromqlExpression part) {
+    return part.all().stream().anyMatch(PresenceQuery::isNan);
   }
 
-  private static boolean isNan(PromqlExpression part, QueryText query) {
+  private static boolean isNan(PromqlExpression part) {
     if (part instanceof Binary binary) {
       boolean divides = binary.operator().equals("/") || binary.operator().equals("%");
       return divides && binary.right().constant().orElse(0) == 0;
