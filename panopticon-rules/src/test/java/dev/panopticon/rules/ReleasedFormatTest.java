@@ -115,7 +115,8 @@ class ReleasedFormatTest {
         "-of-status-b684e5e6",
         "-83a17421",
         "-38c291a7",
-        "-4c2e07f1"
+        "-4c2e07f1",
+        "-b01dea88"
       })
   void trackerState_thatWasStored_isReadWhole(String suffix) throws IOException {
     String stored = Files.readString(FOLDER.resolve("tracker-state" + suffix + ".json"));

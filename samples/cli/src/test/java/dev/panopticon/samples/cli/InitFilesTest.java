@@ -283,7 +283,8 @@ class InitFilesTest {
         "b684e5e6",
         "83a17421",
         "38c291a7",
-        "4c2e07f1"
+        "4c2e07f1",
+        "b01dea88"
       })
   void addedTo_fileOfARelease_addsOnlyTheNewJob(String release) throws IOException, DraftException {
     Path released = Path.of("src/test/resources/released/init");

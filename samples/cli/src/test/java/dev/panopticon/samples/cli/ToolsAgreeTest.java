@@ -181,7 +181,13 @@ class ToolsAgreeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"d7a2411, true", "83a17421, true", "38c291a7, true", "4c2e07f1, false"})
+  @CsvSource({
+    "d7a2411, true",
+    "83a17421, true",
+    "38c291a7, true",
+    "4c2e07f1, false",
+    "b01dea88, false"
+  })
   void check_ofTheFileOfARelease_advisesPaging_andPasses(String release, boolean needsStep) {
     CommandRun ran =
         panopticon(

@@ -151,7 +151,16 @@ class ReleasedPageTest {
   /** The start of the fault comes from the stored state of the tracker. */
   @ParameterizedTest
   @ValueSource(
-      strings = {"d7a2411", "c4e082e0", "bbbda62c", "b684e5e6", "83a17421", "38c291a7", "4c2e07f1"})
+      strings = {
+        "d7a2411",
+        "c4e082e0",
+        "bbbda62c",
+        "b684e5e6",
+        "83a17421",
+        "38c291a7",
+        "4c2e07f1",
+        "b01dea88"
+      })
   void database_ofALaterRelease_isReadWhole(String commit) throws Exception {
     JsonNode stored = unpack("docker-swarm-" + commit + ".mv.db.gz", "stored-" + commit + ".json");
     Instant acknowledged = Instant.parse(stored.at("/acknowledgements/0/at").asString());
