@@ -32,6 +32,7 @@ record UpgradeLint(LintedCluster cluster) {
                   cluster.report(component, Code.UPGRADE_STEP, component.source().place(), step));
     }
     cluster.checks().forEach(UpgradeLint::overrides);
+    cluster.checks().forEach(check -> new OwnLimitLint(check).inspect());
   }
 
   /** A file that was written by hand need not cover a whole site. */

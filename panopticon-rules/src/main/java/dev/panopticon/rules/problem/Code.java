@@ -291,8 +291,9 @@ public enum Code {
   MISSING_KIND(105, Severity.WARNING),
 
   /**
-   * A file that was written for an earlier release misses an improvement. Only the command {@code
-   * panopticon check} reports this, without changing its exit code.
+   * A file that was written for an earlier release misses an improvement, or has a limit that is
+   * now rated differently. Only the command {@code panopticon check} reports this, without changing
+   * its exit code.
    */
   UPGRADE_STEP(106, Severity.WARNING);
 

@@ -195,6 +195,11 @@ public record LoadedCluster(
           .flatMap(entry -> ReleasedChecks.replaced(id, entry));
     }
 
+    /** Returns the other forms that its pack has had for it in earlier releases. */
+    public List<Mapping> releasedForms() {
+      return ReleasedChecks.releasedForms(id);
+    }
+
     /** Returns what it counts as failed, if it is a check on failed requests. */
     public Optional<FailureGuard> guard() {
       return check.requests().flatMap(RatedRequests::guard);

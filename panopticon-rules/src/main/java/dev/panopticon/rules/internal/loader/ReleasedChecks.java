@@ -80,16 +80,28 @@ final class ReleasedChecks {
         .toList();
   }
 
+  /**
+   * Returns the earlier forms of a pack's check as they were released, without a user's changes.
+   */
+  static List<Mapping> releasedForms(Scalar id) {
+    return PackHistory.of(pack(id.place()))
+        .filter(pack -> PackHeader.isDefault(id.place()))
+        .stream()
+        .flatMap(pack -> forms(pack, id).stream())
+        .flatMap(forms -> forms.stream().skip(1))
+        .filter(form -> !form.keys().isEmpty())
+        .toList();
+  }
+
   /** Returns the forms of each changed check with this id, first those of the file's own pack. */
   private static Stream<List<Mapping>> histories(Scalar id) {
     return Stream.concat(PackHistory.of(pack(id.place())).stream(), PackHistory.all().stream())
-        .flatMap(
-            pack ->
-                pack
-                    .check(id.text())
-                    .map(check -> FORMS.get(check, key -> forms(pack, key)))
-                    .stream())
+        .flatMap(pack -> forms(pack, id).stream())
         .filter(forms -> forms.size() > 1 && !queries(forms.get(0)).isEmpty());
+  }
+
+  private static Optional<List<Mapping>> forms(PackHistory pack, Scalar id) {
+    return pack.check(id.text()).map(check -> FORMS.get(check, key -> forms(pack, key)));
   }
 
   /** Returns the different forms of a check, the newest first, or none if it has not changed. */
