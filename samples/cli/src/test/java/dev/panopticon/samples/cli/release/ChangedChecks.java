@@ -19,36 +19,87 @@ final class ChangedChecks {
   /** The name of the file that changes nothing. */
   static final String PLAIN = "plain";
 
+  /** The start of the names of the files in which a team has written how the check is rated. */
+  static final String LIMIT = "limit-";
+
   private static final Set<String> TEXTS = Set.of("title", "description", "fault", "runbook");
 
   private static final Map<String, Object> VALUES = Map.of("text", "a", "list", List.of("a"));
+
+  /** What a team has written: the keys of a check, and values of parameters. */
+  private record Edit(Object check, Map<String, Object> with) {}
 
   private ChangedChecks() {}
 
   /**
    * Writes a folder {@code check-PACK+ID} for each new or changed check, with a file for each
-   * override.
+   * override. The loader sets the limits of a proxy's checks by backend, so those can change
+   * without their pack, and are always tried.
    */
   static void write(Build release, Build candidate, Path inputs) throws IOException {
     for (String name : Files.readAllLines(release.packs().resolve("packs.txt"))) {
-      Map<String, Object> pack = read(release.packs().resolve(name));
+      List<String> names = withProxy(release, name);
+      Map<String, Object> pack = Map.of();
+      for (String one : names) {
+        pack = merge(pack, read(release.packs().resolve(one)));
+      }
       Map<String, Object> checks = section(read(candidate.packs().resolve(name)), "checks");
+      Map<String, Object> released = section(read(release.packs().resolve(name)), "checks");
       for (String id : checks.keySet()) {
-        Map<String, Object> was = section(section(pack, "checks"), id);
+        Map<String, Object> was = section(released, id);
         Map<String, Object> is = section(checks, id);
         was.keySet().removeAll(TEXTS);
         is.keySet().removeAll(TEXTS);
+        Map<String, Edit> files = new TreeMap<>();
         if (!was.equals(is)) {
+          (released.containsKey(id) ? overrides(was, is) : ownChecks())
+              .forEach((file, keys) -> files.put(file, new Edit(keys, Map.of())));
+        }
+        boolean isByBackend = section(section(pack, "backends"), "checks").containsKey(id);
+        if (released.containsKey(id) && (isByBackend || !was.equals(is))) {
+          files.putAll(limits(was, section(pack, "parameters")));
+        }
+        for (var one : files.entrySet()) {
           Path folder = Files.createDirectories(inputs.resolve("check-" + name + "+" + id));
-          for (var one :
-              (section(pack, "checks").containsKey(id) ? overrides(was, is) : ownChecks())
-                  .entrySet()) {
-            Files.writeString(
-                folder.resolve(one.getKey() + ".yaml"), file(name, pack, id, one.getValue()));
-          }
+          Files.writeString(
+              folder.resolve(one.getKey() + ".yaml"), file(names, pack, id, one.getValue()));
         }
       }
     }
+  }
+
+  /** Returns a pack, after that of its proxy if it has the trends of one. */
+  private static List<String> withProxy(Build release, String name) throws IOException {
+    String first = name.replace("-trends", "");
+    Path file = release.packs().resolve(first);
+    return !first.equals(name) && Files.exists(file) && read(file).containsKey("backends")
+        ? List.of(first, name)
+        : List.of(name);
+  }
+
+  /** Writes a team's own limits: in the check, and in the parameter that the check names. */
+  private static Map<String, Edit> limits(Map<String, Object> was, Map<String, Object> parameters) {
+    Map<String, Map<String, Object>> keys = new TreeMap<>();
+    keys.put("else-warning", Map.of("else", "warning"));
+    keys.put("else-critical", Map.of("else", "critical"));
+    if (was.containsKey("durations")) {
+      keys.put("healthy", Map.of("healthy", "2s"));
+    } else if (was.containsKey("requests")) {
+      keys.put("healthy", Map.of("healthy", "20%"));
+      keys.put("strict", Map.of("healthy", "0.1%"));
+      keys.put("both", Map.of("healthy", "20%", "warning", "40%"));
+    } else {
+      Stream.of("healthy", "warning")
+          .filter(was::containsKey)
+          .forEach(key -> keys.put(key, Map.of(key, was.get(key))));
+    }
+    Map<String, Edit> all = new TreeMap<>(Map.of(PLAIN, new Edit(Map.of(), Map.of())));
+    keys.forEach((file, check) -> all.put(LIMIT + file, new Edit(check, Map.of())));
+    if (was.get("healthy") instanceof String parameter
+        && section(parameters, parameter).get("default") instanceof Number limit) {
+      all.put(LIMIT + "parameter", new Edit(Map.of(), Map.of(parameter, 4 * limit.doubleValue())));
+    }
+    return all;
   }
 
   private static Map<String, Object> ownChecks() {
@@ -70,9 +121,11 @@ final class ChangedChecks {
 
   /** Repeats and removes each key, and replaces each query. The release refuses some of these. */
   private static Map<String, Object> overrides(Map<String, Object> was, Map<String, Object> is) {
-    Map<String, Object> all = new TreeMap<>(Map.of(PLAIN, Map.of()));
+    Map<String, Object> all = new TreeMap<>();
     was.forEach((key, value) -> all.put("set-" + key, Map.of(key, value)));
-    was.keySet().forEach(key -> all.put("remove-" + key, Map.of(key, "~")));
+    for (String key : was.keySet()) {
+      all.put((key.equals("else") ? LIMIT : "") + "remove-" + key, Map.of(key, "~"));
+    }
     for (String key : List.of("valid", "idle", "warning", "expect")) {
       if (is.containsKey(key) && was.containsKey("healthy")) {
         all.putIfAbsent("set-" + key, Map.of(key, was.get("healthy")));
@@ -93,8 +146,8 @@ final class ChangedChecks {
     return all;
   }
 
-  private static String file(String name, Map<String, Object> pack, String id, Object check) {
-    Map<String, Object> with = new TreeMap<>();
+  private static String file(List<String> names, Map<String, Object> pack, String id, Edit edit) {
+    Map<String, Object> with = new TreeMap<>(edit.with());
     section(pack, "parameters")
         .forEach(
             (parameter, value) -> {
@@ -104,9 +157,9 @@ final class ChangedChecks {
                 with.put(parameter, VALUES.getOrDefault(String.valueOf(keys.get("type")), 1));
               }
             });
+    List<String> packs = names.stream().map(name -> "classpath:" + name).toList();
     Map<String, Object> component =
-        new TreeMap<>(
-            Map.of("extends", "classpath:" + name, "with", with, "checks", Map.of(id, check)));
+        new TreeMap<>(Map.of("extends", packs, "with", with, "checks", Map.of(id, edit.check())));
     if (pack.containsKey("each")) { // rate one member, without a discovery
       component.putAll(Map.of("each", "~", "calls", "~", "parameters", Map.of("name", "a")));
     }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,10 +28,13 @@ import org.junit.jupiter.api.io.TempDir;
  * first can load, and allows no difference.
  */
 class LastReleaseIT {
-  private static final String LAST_RELEASE = "4c2e07f1";
+  private static final String LAST_RELEASE = "b01dea88";
 
   /** Empty this list when {@link #LAST_RELEASE} changes. */
   private static final List<Intended> INTENDED = List.of();
+
+  /** The letters of the ratings, from the best to the worst. */
+  private static final String ORDER = ".wuc";
 
   private enum Change {
     BETTER,
@@ -52,10 +56,9 @@ class LastReleaseIT {
       if (was.isEmpty()) {
         return changes.contains(Change.NEWLY_RATED);
       }
-      String order = ".wuc";
       return was.length() == is.length()
           && IntStream.range(0, was.length())
-              .map(round -> order.indexOf(is.charAt(round)) - order.indexOf(was.charAt(round)))
+              .map(round -> ORDER.indexOf(is.charAt(round)) - ORDER.indexOf(was.charAt(round)))
               .allMatch(
                   step -> step == 0 || changes.contains(step > 0 ? Change.WORSE : Change.BETTER));
     }
@@ -132,7 +135,9 @@ class LastReleaseIT {
       String is = candidate.getOrDefault(key, "");
       String[] words = key.split(" ", 3);
       if (!was.equals(is)
+          && !words[1].equals(Observer.ADVICE)
           && !differsAsThePack(key, release, candidate)
+          && !hasNewAdvice(words[0] + " " + Observer.ADVICE + " " + words[2], release, candidate)
           && !refused.contains(words[0])) {
         differences.add(new Difference(words[0], words[1], words[2], was, is));
       }
@@ -140,7 +145,10 @@ class LastReleaseIT {
     return differences;
   }
 
-  /** The tests of a pack judge its corrections. An override may follow them, in the same rounds. */
+  /**
+   * The tests of a pack judge its corrections. An override may follow them, in the same rounds. But
+   * a team's own limit may only follow a correction to the pack's new and better rating.
+   */
   private static boolean differsAsThePack(
       String key, Map<String, String> release, Map<String, String> candidate) {
     String plain = key.replaceFirst("/\\S+", "/" + ChangedChecks.PLAIN);
@@ -148,10 +156,23 @@ class LastReleaseIT {
     String is = candidate.getOrDefault(key, "");
     String packWas = release.getOrDefault(plain, "");
     String packIs = candidate.getOrDefault(plain, "");
+    IntPredicate mayFollow =
+        i ->
+            !key.contains("/" + ChangedChecks.LIMIT)
+                || (is.charAt(i) == packIs.charAt(i)
+                    && ORDER.indexOf(is.charAt(i)) < ORDER.indexOf(was.charAt(i)));
     return key.startsWith("check-")
         && Stream.of(is, packWas, packIs).allMatch(one -> one.length() == was.length())
         && IntStream.range(0, was.length())
-            .allMatch(i -> was.charAt(i) == is.charAt(i) || packWas.charAt(i) != packIs.charAt(i));
+            .filter(i -> was.charAt(i) != is.charAt(i))
+            .allMatch(i -> packWas.charAt(i) != packIs.charAt(i) && mayFollow.test(i));
+  }
+
+  /** A limit may get another meaning if {@code check} tells the team. */
+  private static boolean hasNewAdvice(
+      String key, Map<String, String> release, Map<String, String> candidate) {
+    String advice = candidate.getOrDefault(key, "");
+    return !advice.isEmpty() && !advice.equals(release.get(key));
   }
 
   private static Set<String> refusedInputs(Map<String, String> facts) {

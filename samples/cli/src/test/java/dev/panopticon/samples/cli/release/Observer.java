@@ -1,5 +1,7 @@
 package dev.panopticon.samples.cli.release;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Question;
 import dev.panopticon.core.cluster.Cluster;
@@ -20,7 +22,9 @@ import dev.panopticon.core.watch.Timeline;
 import dev.panopticon.prometheus.PrometheusSource;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.RuleFilesException;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,8 +34,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.Properties;
 import java.util.SplittableRandom;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +46,9 @@ import java.util.stream.Stream;
  * INPUT KIND SUBJECT}. A rating is one letter for each round.
  */
 final class Observer {
+  /** The kind of fact that holds what {@code check} says about a check with a team's limit. */
+  static final String ADVICE = "advice";
+
   private static final Duration STEP = Duration.ofSeconds(30);
 
   private final Properties facts = new Properties();
@@ -102,7 +112,7 @@ final class Observer {
    * Rates one of the {@link ChangedChecks} on seeded numbers, which depend on the names of its
    * queries.
    */
-  private void rateCheck(String folder, Path file) {
+  private void rateCheck(String folder, Path file) throws ReflectiveOperationException {
     String input = folder + "/" + file.getFileName().toString().replace(".yaml", "");
     String id = folder.substring(folder.indexOf('+') + 1);
     try {
@@ -114,30 +124,88 @@ final class Observer {
       for (Check check : checks) {
         Cluster alone =
             cluster.withComponents(List.of(Component.builder("it").check(check).build()));
-        for (int round = 0; round < 60; round++) {
-          append(
-              input + " rating " + id,
-              letter(alone.evaluate(seeded(check, round)).ratingOf("it/" + id)));
+        for (Snapshot round : rounds(check)) {
+          append(input + " rating " + id, letter(alone.evaluate(round).ratingOf("it/" + id)));
         }
+      }
+      if (input.contains("/" + ChangedChecks.LIMIT)) {
+        facts.put(input + " " + ADVICE + " " + id, advice(file, id));
       }
     } catch (RuleFilesException refused) {
       facts.put(input + " exit load", "refused");
     }
   }
 
-  private static Snapshot seeded(Check check, int round) {
+  /** Returns the messages of {@code check} that name a check. */
+  private static String advice(Path file, String id) throws ReflectiveOperationException {
+    PrintStream err = System.err;
+    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    System.setErr(new PrintStream(printed, true, UTF_8));
+    try {
+      command("check", file.toString());
+    } finally {
+      System.setErr(err);
+    }
+    return printed
+        .toString(UTF_8)
+        .lines()
+        .filter(line -> line.contains("'it/" + id + "'"))
+        .collect(Collectors.joining("\n"));
+  }
+
+  /** Seeded numbers rarely fall between two limits of a request check, so traffic follows them. */
+  private static List<Snapshot> rounds(Check check) {
+    List<Snapshot> rounds = new ArrayList<>();
+    for (int round = 0; round < 60; round++) {
+      rounds.add(snapshot(check, seeded(round)));
+    }
+    for (double share : new double[] {0.003, 0.03, 0.1, 0.3, 0.6, 0.9}) {
+      rounds.add(snapshot(check, traffic(share, 0)));
+      rounds.add(snapshot(check, traffic(share, 1)));
+    }
+    return rounds;
+  }
+
+  private static Function<String, OptionalDouble> seeded(int round) {
     double[] values = {0, 1, 1, 2, 100, 4e9};
+    return query -> {
+      int pick = new SplittableRandom(1000L * query.hashCode() + round).nextInt(values.length + 2);
+      return pick < values.length ? OptionalDouble.of(values[pick]) : OptionalDouble.empty();
+    };
+  }
+
+  /**
+   * Returns busy traffic of which a share fails. The mean latency is ten seconds times the share.
+   */
+  private static Function<String, OptionalDouble> traffic(double share, double retried) {
+    double requests = 60_000;
+    return query ->
+        switch (query.replaceAll("^recent_|_\\d+m$", "")) {
+          case "requests" -> OptionalDouble.of(requests);
+          case "failed" -> OptionalDouble.of(share * requests);
+          case "seconds" -> OptionalDouble.of(10 * share * requests);
+          case "retried" -> OptionalDouble.of(retried);
+          default -> OptionalDouble.empty();
+        };
+  }
+
+  private static Snapshot snapshot(Check check, Function<String, OptionalDouble> values) {
     Instant at = Instant.parse("2026-01-01T00:00:00Z");
     Map<String, String> labels = new HashMap<>(Map.of("instance", "a"));
     check.voters().by().forEach(label -> labels.put(label, "a"));
     Map<Query, Answer> answers = new HashMap<>();
     for (Question.Input input : check.question().inputs()) {
-      int pick =
-          new SplittableRandom(1000L * input.name().hashCode() + round).nextInt(values.length + 2);
-      Answer answer =
-          pick < values.length
-              ? Answer.of(Sample.of(Labels.of(labels), values[pick]).at(at))
-              : Answer.of();
+      List<Sample> samples = new ArrayList<>();
+      // Invalid parts of a split would hide a correction in the unedited check.
+      double max = input.split().isPresent() ? 100 : Double.MAX_VALUE;
+      for (String name : input.split().map(Question.Split::values).orElse(List.of(input.name()))) {
+        input.split().ifPresent(split -> labels.put(split.label(), name));
+        values
+            .apply(name)
+            .ifPresent(
+                value -> samples.add(Sample.of(Labels.of(labels), Math.min(value, max)).at(at)));
+      }
+      Answer answer = Answer.of(samples);
       input.alternatives().forEach(query -> answers.putIfAbsent(query, answer));
     }
     return new Snapshot(at, answers);
