@@ -1,5 +1,6 @@
 package dev.panopticon.samples.cli.release;
 
+import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,6 +59,9 @@ final class ChangedChecks {
         boolean isByBackend = section(section(pack, "backends"), "checks").containsKey(id);
         if (released.containsKey(id) && (isByBackend || !was.equals(is))) {
           files.putAll(limits(was, section(pack, "parameters")));
+        }
+        if (was.equals(is) && TestSize.isQuick()) {
+          files.keySet().retainAll(Set.of(PLAIN, LIMIT + "healthy", LIMIT + "parameter"));
         }
         for (var one : files.entrySet()) {
           Path folder = Files.createDirectories(inputs.resolve("check-" + name + "+" + id));
