@@ -1,6 +1,8 @@
 package dev.panopticon.core.check;
 
+import dev.panopticon.core.internal.text.Numbers;
 import dev.panopticon.core.sample.SampleText;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -124,6 +126,30 @@ public record Condition(String text, String where, Test test, List<Condition> pa
     }
   }
 
+  /** A Java predicate. Only its description can name a limit, as {@code value >= 3} does. */
+  private record Described(String text, Predicate<Row> holds) implements Test {
+    @Override
+    public Truth of(Row row) {
+      return Truth.of(holds.test(row));
+    }
+
+    @Override
+    public List<Limit> limitsOfValue(Question question) {
+      List<Limit> limits = new ArrayList<>();
+      for (String part : text.replace(" ", "").replace("||", "&&").split("&&", -1)) {
+        for (String operator : List.of("<", "<=", "==", ">=", ">")) {
+          String start = Question.VALUE + operator;
+          Double number =
+              part.startsWith(start) ? Numbers.parse(part.substring(start.length())) : null;
+          if (number != null) {
+            limits.add(limit(operator, number));
+          }
+        }
+      }
+      return limits;
+    }
+  }
+
   /** Comparisons of the value of a check, wherever in the row it is, which must all hold. */
   private record Comparison(List<Limit> limits) implements Test {
     @Override
@@ -239,7 +265,7 @@ public record Condition(String text, String where, Test test, List<Condition> pa
    * @param test the predicate; must not throw
    */
   public static Condition of(String text, Predicate<Row> test) {
-    return new Condition(text, "", row -> Truth.of(test.test(row)), List.of());
+    return new Condition(text, "", new Described(text, test), List.of());
   }
 
   /**
