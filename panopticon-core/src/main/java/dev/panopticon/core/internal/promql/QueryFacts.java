@@ -10,7 +10,7 @@ import dev.panopticon.core.internal.promql.PromqlExpression.Shifted;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,6 +32,9 @@ public final class QueryFacts {
   private static final String UP = "up";
   private static final WeakCache<String, QueryFacts> KNOWN = new WeakCache<>();
 
+  /** The queries of a site repeat the same few metrics, labels and ranges, so they share them. */
+  private static final WeakCache<Object, WeakReference<Object>> SHARED = new WeakCache<>();
+
   private final String text;
   private final Form form;
   private final String leadingMetric;
@@ -46,7 +49,7 @@ public final class QueryFacts {
   private final boolean isTotal;
   private final @Nullable Excuse excuse;
   private volatile WeakReference<@Nullable ParsedQuery> lastParsed;
-  private volatile Map<Class<?>, Object> derived = Map.of();
+  private volatile Object[] derived = {};
 
   /** What kind of expression a query is, apart from any parentheses around it. */
   public enum Form {
@@ -102,25 +105,29 @@ public final class QueryFacts {
               ? Form.SELECTOR
               : selectors.isEmpty() ? Form.WITHOUT_SERIES : Form.COMPUTED;
       leading = leadingSelector(whole);
-      metrics = metrics(selectors);
+      metrics = shared(metrics(selectors));
 
-      ranges = List.copyOf(lengths);
-      offsets = shifted.stream().map(QueryFacts::offset).toList();
+      ranges = shared(List.copyOf(lengths));
+      offsets = shifted.isEmpty() ? List.of() : shifted.stream().map(QueryFacts::offset).toList();
       leastOffset = shifted.isEmpty() ? Duration.ZERO : leastOffset(selectors, shifted);
       excuse = Excuse.in(parsed).orElse(null);
       isUp = isUp(whole, hasRange);
       isTotal = whole.isTotal();
     }
-    leadingMetric = leading.flatMap(Selector::name).orElse("").intern();
+    leadingMetric = shared(leading.flatMap(Selector::name).orElse(""));
     hasLeadingBraces = leading.flatMap(Selector::braces).isPresent();
-    fixedLabels = fixedLabels(matchers);
-    jobMatchers =
-        List.copyOf(
-            matchers.stream()
-                .filter(one -> one.selectsBy(Matcher.JOB))
-                .map(one -> one.normalized().intern())
-                .distinct()
-                .toList());
+    Set<Map.Entry<String, String>> fixed = new LinkedHashSet<>();
+    Set<String> ofJobs = new LinkedHashSet<>();
+    for (Matcher one : matchers) {
+      if (one.isEquality() && !one.value().isEmpty() && !one.label().equals(Matcher.NAME)) {
+        fixed.add(Map.entry(one.label(), one.value()));
+      }
+      if (one.selectsBy(Matcher.JOB)) {
+        ofJobs.add(one.normalized());
+      }
+    }
+    fixedLabels = shared(List.copyOf(fixed));
+    jobMatchers = shared(List.copyOf(ofJobs));
     longest = max(max(Duration.ZERO, ranges), offsets);
   }
 
@@ -138,21 +145,16 @@ public final class QueryFacts {
     return first instanceof Selector selector ? Optional.of(selector) : Optional.empty();
   }
 
-  /** The queries of a site repeat the same few names and values, so they share them. */
   private static List<String> metrics(List<Selector> selectors) {
     Set<String> names = new LinkedHashSet<>();
-    selectors.forEach(selector -> selector.names().forEach(name -> names.add(name.intern())));
+    selectors.forEach(selector -> names.addAll(selector.names()));
     return List.copyOf(names);
   }
 
-  private static List<Map.Entry<String, String>> fixedLabels(List<Matcher> matchers) {
-    List<Map.Entry<String, String>> fixed = new ArrayList<>();
-    for (Matcher one : matchers) {
-      if (one.isEquality() && !one.value().isEmpty() && !one.label().equals(Matcher.NAME)) {
-        fixed.add(Map.entry(one.label().intern(), one.value().intern()));
-      }
-    }
-    return List.copyOf(fixed.size() > 1 ? fixed.stream().distinct().toList() : fixed);
+  @SuppressWarnings("unchecked") // an equal value can stand in for it
+  private static <T> T shared(T value) {
+    Object known = SHARED.get(value, WeakReference::new).get();
+    return known == null ? value : (T) known;
   }
 
   static boolean isPositive(Duration duration) {
@@ -369,13 +371,16 @@ public final class QueryFacts {
    * value must not refer to the string that was passed to {@link #of}; {@link #text} is safe.
    */
   public <T> T derived(Class<T> type, Supplier<T> compute) {
-    T value = type.cast(derived.get(type));
-    if (value == null) {
-      value = compute.get();
-      Map<Class<?>, Object> more = new HashMap<>(derived);
-      more.put(type, value);
-      derived = Map.copyOf(more); // a value that loses a race is computed again
+    Object[] known = derived;
+    for (Object one : known) {
+      if (type.isInstance(one)) {
+        return type.cast(one);
+      }
     }
+    T value = compute.get();
+    Object[] more = Arrays.copyOf(known, known.length + 1);
+    more[known.length] = value;
+    derived = more; // a value that loses a race is computed again
     return value;
   }
 
