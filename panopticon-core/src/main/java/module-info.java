@@ -5,6 +5,9 @@ module dev.panopticon.core {
 
   exports dev.panopticon.core.check;
   exports dev.panopticon.core.cluster;
+  exports dev.panopticon.core.internal.engine to
+      dev.panopticon.prometheus,
+      dev.panopticon.rules;
   exports dev.panopticon.core.evidence to
       dev.panopticon.prometheus,
       dev.panopticon.rules;

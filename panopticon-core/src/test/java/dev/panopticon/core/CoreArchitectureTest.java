@@ -30,7 +30,8 @@ class CoreArchitectureTest {
       purpose
       text
       promql lazy text
-      sample text promql purpose
+      engine lazy text promql
+      sample text promql engine purpose
       rating text promql
       machine text sample
       pairing text promql sample

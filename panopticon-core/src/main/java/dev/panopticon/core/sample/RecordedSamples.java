@@ -2,6 +2,7 @@ package dev.panopticon.core.sample;
 
 import dev.panopticon.core.internal.promql.ComputedQueries;
 import dev.panopticon.core.internal.promql.QueryFacts;
+import dev.panopticon.core.internal.text.LabelPattern;
 import dev.panopticon.core.internal.text.Text;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,6 +4,7 @@ import dev.panopticon.core.internal.promql.Matcher;
 import dev.panopticon.core.internal.promql.PromqlException;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlParser;
+import dev.panopticon.core.internal.text.LabelPattern;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

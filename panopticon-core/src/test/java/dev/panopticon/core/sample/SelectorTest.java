@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.panopticon.core.internal.text.LabelPattern;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,10 +1,10 @@
-package dev.panopticon.core.sample;
+package dev.panopticon.core.internal.text;
 
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Deque;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * Translates a regular expression from RE2, the syntax of Prometheus, to Java.
@@ -28,7 +28,9 @@ final class Re2Translator {
   private final int[] text;
   private final StringBuilder java = new StringBuilder();
   private final Deque<Scope> outer = new ArrayDeque<>();
-  private final Set<String> names = new HashSet<>();
+  private final Map<String, Integer> namedGroups = new HashMap<>();
+  private final boolean isCapturing;
+  private int groups;
   private Scope scope = new Scope(false, false, false, 0);
   private int at;
 
@@ -41,7 +43,13 @@ final class Re2Translator {
   /** The flags of a group, and the repetitions in the enclosing group. */
   private record Scope(boolean ignoreCase, boolean dotAll, boolean lines, int repeated) {}
 
-  Re2Translator(String text) {
+  /**
+   * Creates a translator for one expression.
+   *
+   * @param isCapturing whether the groups are needed, and not only whether a value matches
+   */
+  Re2Translator(String text, boolean isCapturing) {
+    this.isCapturing = isCapturing;
     this.text = text.codePoints().toArray();
   }
 
@@ -58,6 +66,11 @@ final class Re2Translator {
       throw new IllegalArgumentException("has a '(' without ')'");
     }
     return java.toString();
+  }
+
+  /** Returns the number of each named group that has been translated. */
+  Map<String, Integer> namedGroups() {
+    return namedGroups;
   }
 
   private void readNext(int c) {
@@ -81,8 +94,10 @@ final class Re2Translator {
 
   private void open() {
     Scope inner = scope;
+    boolean isNumbered = true;
     if (peek() == '?') {
       at++;
+      isNumbered = peek() == 'P';
       inner = readFlags();
       if (text[at - 1] == ')') {
         scope = inner;
@@ -97,7 +112,8 @@ final class Re2Translator {
     scope = inner;
     repeated = 1;
     repeatable = -1;
-    java.append("(?:");
+    groups += isNumbered ? 1 : 0;
+    java.append(isCapturing && isNumbered ? "(" : "(?:");
   }
 
   /** Reads what follows {@code (?}: flags or a name. */
@@ -142,7 +158,7 @@ final class Re2Translator {
     if (end == begin || end >= text.length || text[at + 1] != '<' || text[end] != '>') {
       throw unsupported("(?P");
     }
-    if (!names.add(new String(text, begin, end - begin))) {
+    if (namedGroups.put(new String(text, begin, end - begin), groups + 1) != null) {
       throw new IllegalArgumentException("has two groups of the same name");
     }
     at = end + 1;
@@ -179,7 +195,9 @@ final class Re2Translator {
     repeated = Math.max(repeated, repeatable * times);
     repeatable = -1;
     if (peek() == '?') {
-      at++; // A lazy quantifier makes no difference when the whole value must match.
+      at++;
+      // A lazy quantifier changes what the groups capture, but not whether the whole value matches.
+      java.append(isCapturing ? "?" : "");
     }
   }
 

@@ -1,0 +1,30 @@
+package dev.panopticon.core.internal.engine;
+
+/** Ends the compilation or evaluation of a query. {@link CompiledQuery} turns it into a result. */
+final class RefusalException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  private final Result.Kind kind;
+
+  RefusalException(Result.Kind kind, String reason) {
+    super(reason, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
+    this.kind = kind;
+  }
+
+  static RefusalException invalid(String reason) {
+    return new RefusalException(Result.Kind.INVALID, reason);
+  }
+
+  static RefusalException failed(String reason) {
+    return new RefusalException(Result.Kind.FAILED, reason);
+  }
+
+  static RefusalException experimental(String feature) {
+    return new RefusalException(
+        Result.Kind.UNSUPPORTED, feature + " is experimental in PromQL, and needs a Prometheus");
+  }
+
+  Result.Refusal refusal() {
+    return new Result.Refusal(kind, String.valueOf(getMessage()));
+  }
+}

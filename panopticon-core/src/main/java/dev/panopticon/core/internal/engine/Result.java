@@ -1,0 +1,31 @@
+package dev.panopticon.core.internal.engine;
+
+import java.util.List;
+
+/** What the evaluation of a query returns. */
+public sealed interface Result {
+
+  /** An instant vector. A scalar is returned as one element without labels. */
+  record Vector(List<Element> elements) implements Result {}
+
+  /**
+   * The query has no result.
+   *
+   * @param reason one line for the author of the query
+   */
+  record Refusal(Kind kind, String reason) implements Result {}
+
+  /** Why a query has no result. */
+  enum Kind {
+    /** Prometheus would reject the query too, whatever the series are. */
+    INVALID,
+    /** The query returns a range or a string. */
+    NO_VECTOR,
+    /** The query needs native histograms or an experimental feature. */
+    UNSUPPORTED,
+    /** The query fails on these series, as it would in Prometheus: a join is ambiguous, say. */
+    FAILED,
+    /** The query exceeds a limit or the deadline. */
+    TOO_EXPENSIVE
+  }
+}

@@ -1,0 +1,82 @@
+package dev.panopticon.core.internal.engine;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Series in memory, on which a {@link CompiledQuery} is evaluated.
+ *
+ * <p>Several threads may evaluate queries at once, but none while the store is changed.
+ */
+public final class SeriesStore {
+  private static final int MAX_SELECTIONS = 10_000;
+
+  private final Map<LabelSet, Series> all = new LinkedHashMap<>();
+  private final Map<String, List<Series>> byMetric = new HashMap<>();
+
+  /** What each filter selects, until a series is added or removed. */
+  private final Map<SeriesFilter, List<Series>> selections = new ConcurrentHashMap<>();
+
+  /** Creates an empty store. */
+  public SeriesStore() {}
+
+  /**
+   * Adds a sample to a series.
+   *
+   * @throws IllegalArgumentException if the series already has a sample or marker that is as new
+   */
+  public void add(LabelSet labels, long epochMillis, double value) {
+    appendable(labels, epochMillis).add(epochMillis, value);
+  }
+
+  /**
+   * Adds a staleness marker, which ends a series at once instead of after the look-back.
+   *
+   * @throws IllegalArgumentException if the series already has a sample or marker that is as new
+   */
+  public void markStale(LabelSet labels, long epochMillis) {
+    appendable(labels, epochMillis).markStale(epochMillis);
+  }
+
+  private Series appendable(LabelSet labels, long time) {
+    Series series = series(labels);
+    if (time <= series.newest()) {
+      throw new IllegalArgumentException(
+          "the samples of %s must be in the order of time, and each time may occur once"
+              .formatted(labels));
+    }
+    return series;
+  }
+
+  /** Returns the series with these labels, which is created if it is new. */
+  Series series(LabelSet labels) {
+    Series series = all.get(labels);
+    if (series == null) {
+      series = new Series(labels);
+      all.put(labels, series);
+      byMetric.computeIfAbsent(labels.metric(), unused -> new ArrayList<>()).add(series);
+      selections.clear();
+    }
+    return series;
+  }
+
+  List<Series> select(SeriesFilter filter) {
+    List<Series> selected = selections.get(filter);
+    if (selected == null) {
+      String metric = filter.metric();
+      Collection<Series> candidates =
+          metric.isEmpty() ? all.values() : byMetric.getOrDefault(metric, List.of());
+      selected = candidates.stream().filter(series -> filter.matches(series.labels())).toList();
+      if (selections.size() >= MAX_SELECTIONS) {
+        selections.clear();
+      }
+      selections.put(filter, selected);
+    }
+    return selected;
+  }
+}

@@ -1,0 +1,49 @@
+package dev.panopticon.core.internal.engine;
+
+/** One series of a range vector: a view of at least one sample, oldest first. */
+final class Window implements Values {
+  private final LabelSet labels;
+  private final long start;
+  private final long end;
+  private final long[] times;
+  private final double[] values;
+  private final int from;
+  private final int size;
+
+  Window(LabelSet labels, long start, long end, long[] times, double[] values, int from, int to) {
+    this.labels = labels;
+    this.start = start;
+    this.end = end;
+    this.times = times;
+    this.values = values;
+    this.from = from;
+    this.size = to - from;
+  }
+
+  LabelSet labels() {
+    return labels;
+  }
+
+  /** Returns the time at which the range starts. A sample at this very time is not part of it. */
+  long start() {
+    return start;
+  }
+
+  long end() {
+    return end;
+  }
+
+  long time(int index) {
+    return times[from + index];
+  }
+
+  @Override
+  public double value(int index) {
+    return values[from + index];
+  }
+
+  @Override
+  public int size() {
+    return size;
+  }
+}
