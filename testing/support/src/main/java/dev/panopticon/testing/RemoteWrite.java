@@ -16,6 +16,7 @@ import java.nio.ByteOrder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
@@ -27,6 +28,9 @@ public final class RemoteWrite {
 
   /** The duration of a slow observation. */
   public static final double SLOW_SECONDS = 64;
+
+  /** The value of a staleness marker, which is a special NaN. */
+  public static final double STALE = Double.longBitsToDouble(0x7ff0000000000002L);
 
   private final Message request = new Message();
   private final Instant end;
@@ -51,6 +55,13 @@ public final class RemoteWrite {
         .forEach(
             age ->
                 series.add(2, new Message().real(1, value.applyAsDouble(age)).whole(2, at(age))));
+    request.add(1, series);
+  }
+
+  /** Adds a series with samples at these milliseconds since the epoch. */
+  public void add(String name, Map<String, String> labels, SortedMap<Long, Double> samples) {
+    Message series = series(name, labels);
+    samples.forEach((time, value) -> series.add(2, new Message().real(1, value).whole(2, time)));
     request.add(1, series);
   }
 
