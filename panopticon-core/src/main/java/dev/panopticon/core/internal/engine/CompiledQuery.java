@@ -2,6 +2,7 @@ package dev.panopticon.core.internal.engine;
 
 import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlException;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.LabelPattern;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -23,8 +24,16 @@ public final class CompiledQuery {
     this.root = root;
   }
 
-  /** Compiles a query. If that is impossible, each evaluation returns the reason. */
+  /**
+   * Compiles a query, once for as long as its text is in use. If that is impossible, each
+   * evaluation returns the reason.
+   */
   public static CompiledQuery of(String text) {
+    QueryFacts facts = QueryFacts.of(text);
+    return facts.derived(CompiledQuery.class, () -> compile(facts.text()));
+  }
+
+  private static CompiledQuery compile(String text) {
     try {
       return new CompiledQuery(asVector(Compiler.compile(ParsedQuery.parse(text).root())));
     } catch (PromqlException invalid) {

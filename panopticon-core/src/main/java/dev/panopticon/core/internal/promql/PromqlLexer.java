@@ -2,6 +2,7 @@ package dev.panopticon.core.internal.promql;
 
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.core.internal.text.Text;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -88,6 +89,8 @@ public final class PromqlLexer {
   }
 
   private static final String SYMBOLS = "+-*/%^<>=(){}[],:@";
+  private static final Pattern HIGH_BYTES =
+      Pattern.compile("(?:\\\\x[89a-fA-F]\\p{XDigit}|\\\\[23][0-7]{2})++");
   private static final String ESCAPES = "abfnrtv\\\"'";
   private static final String ESCAPED = "\007\b\f\n\r\t\013\\\"'";
 
@@ -287,12 +290,28 @@ public final class PromqlLexer {
     return value.toString();
   }
 
+  /** Decodes escapes of bytes as UTF-8. Invalid ones become the replacement character. */
+  private static String decodeBytes(String escapes) {
+    byte[] bytes = new byte[escapes.length() / 4];
+    for (int i = 0; i < bytes.length; i++) {
+      boolean isHex = escapes.charAt(4 * i + 1) == 'x';
+      bytes[i] =
+          (byte) Integer.parseInt(escapes, 4 * i + (isHex ? 2 : 1), 4 * i + 4, isHex ? 16 : 8);
+    }
+    return new String(bytes, StandardCharsets.UTF_8);
+  }
+
   /** Decodes the escape that follows a backslash, and returns the index after it. */
   private static int appendEscape(String token, int at, int start, StringBuilder value) {
     char c = token.charAt(at);
     if (ESCAPES.indexOf(c) >= 0) {
       value.append(ESCAPED.charAt(ESCAPES.indexOf(c)));
       return at + 1;
+    }
+    var bytes = HIGH_BYTES.matcher(token).region(at - 1, token.length());
+    if (bytes.lookingAt()) {
+      value.append(decodeBytes(bytes.group()));
+      return bytes.end();
     }
     int digits =
         switch (c) {

@@ -1,5 +1,8 @@
 package dev.panopticon.core.internal.engine;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.panopticon.core.sample.SampleText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,8 +22,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class CompiledQueryTest {
   private static final long NOW = Duration.ofMinutes(4).toMillis();

@@ -1,10 +1,11 @@
 package dev.panopticon.core.internal.engine;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 class SeriesNotationTest {
   @ParameterizedTest
@@ -20,7 +21,9 @@ class SeriesNotationTest {
           """)
   void points_areExpanded(String text, String expected) {
     assertThat(SeriesNotation.points(text))
-        .map(point -> point instanceof SeriesNotation.Point.Value one ? "" + one.value() : "" + point)
+        .map(
+            point ->
+                point instanceof SeriesNotation.Point.Value one ? "" + one.value() : "" + point)
         .containsExactly(expected.split(" ", -1));
   }
 

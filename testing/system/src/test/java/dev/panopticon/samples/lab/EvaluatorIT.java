@@ -1,5 +1,8 @@
 package dev.panopticon.samples.lab;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.panopticon.core.internal.engine.CompiledQuery;
 import dev.panopticon.core.internal.engine.Element;
 import dev.panopticon.core.internal.engine.LabelSet;
@@ -21,7 +24,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
@@ -29,8 +31,6 @@ import java.util.TreeMap;
 import java.util.function.DoubleUnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
 import org.yaml.snakeyaml.Yaml;
 
 /** The evaluator of the core and Prometheus 3 give the same answers to random queries. */
@@ -71,10 +71,12 @@ class EvaluatorIT {
         Result actual = CompiledQuery.of(query).evaluate(store, at.toEpochMilli());
         withSeries += expected.orElse(Map.of()).isEmpty() ? 0 : 1;
         if (!agree(expected, actual)) {
-          differences.add("%s at %s%n  Prometheus: %s%n  %s%n".formatted(query, at, expected, actual));
+          differences.add(
+              "%s at %s%n  Prometheus: %s%n  %s%n".formatted(query, at, expected, actual));
         }
       }
     }
+    differences.forEach(System.out::print);
     assertThat(differences).as("with -Dseed=%d", SEED).isEmpty();
     assertThat(withSeries).as("answers that have series").isGreaterThan(QUERIES / 2);
   }
@@ -83,7 +85,10 @@ class EvaluatorIT {
     for (String a : List.of("x", "y1", "y22")) {
       for (String b : List.of("", "1", "2")) {
         Map<String, String> labels = b.isEmpty() ? Map.of("a", a) : Map.of("a", a, "b", b);
-        draw("level", labels, before -> random.nextInt(40) == 0 ? special() : random.nextInt(-5, 12));
+        draw(
+            "level",
+            labels,
+            before -> random.nextInt(40) == 0 ? special() : random.nextInt(-5, 12));
         draw("hits_total", labels, before -> grown(before, 9));
       }
       int most = 2;
@@ -130,7 +135,8 @@ class EvaluatorIT {
   private Optional<Map<LabelSet, Double>> ask(URI server, String query, Instant at)
       throws IOException, InterruptedException {
     URI uri =
-        server.resolve("/api/v1/query?time=%s&query=%s".formatted(at, URLEncoder.encode(query, UTF_8)));
+        server.resolve(
+            "/api/v1/query?time=%s&query=%s".formatted(at, URLEncoder.encode(query, UTF_8)));
     Map<String, Map<String, List<Map<String, Object>>>> reply =
         new Yaml()
             .load(client.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString()).body());

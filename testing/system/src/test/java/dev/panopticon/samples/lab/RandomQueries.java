@@ -48,7 +48,11 @@ final class RandomQueries {
       case 5 -> "quantile_over_time(%s, %s)".formatted(quantile(), range(depth));
       case 6 -> "predict_linear(%s, %s)".formatted(range(depth), number());
       case 7 -> "histogram_quantile(%s, %s)".formatted(quantile(), buckets());
-      case 8 -> "histogram_fraction(%s, %s, %s)".formatted(number(), number(), buckets());
+      // Prometheus 3.5 returns NaN within a first bucket that starts at -Inf. Later versions do
+      // not.
+      case 8 ->
+          "histogram_fraction(%s, %s, %s)"
+              .formatted(pick("-1 0 0.5 1 5"), pick("0 1 2 7 100"), buckets());
       case 9 -> "%s %s %s".formatted(exact(depth), pick("/ ^ atan2"), number());
       default -> "%s / %s %s".formatted(exact(depth), matching(), exact(depth));
     };
