@@ -40,6 +40,18 @@ final class CheckEvaluator {
   }
 
   CheckStatus evaluate(FastVoteCounter fastCounter) {
+    Optional<UnobservedTime> unobserved = UnobservedTime.of(check, snapshot);
+    return unobserved.isPresent()
+        ? unobserved.get().rate(this::evaluateOn)
+        : evaluateAnswers(fastCounter);
+  }
+
+  private CheckStatus evaluateOn(Snapshot other) {
+    return new CheckEvaluator(check, other, hosts)
+        .evaluateAnswers(new FastVoteCounter(other, hosts));
+  }
+
+  private CheckStatus evaluateAnswers(FastVoteCounter fastCounter) {
     Set<String> failures = readAnswers();
     if (!check.unknownBecause().isEmpty() && !isSourceDown()) {
       return CheckStatus.unanswered(check, List.of(check.unknownBecause()), List.of()).rejected();

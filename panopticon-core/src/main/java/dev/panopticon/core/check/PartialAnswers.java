@@ -88,7 +88,12 @@ final class PartialAnswers {
     boolean mayBeAny = missing.contains(Labels.none());
     Set<Object> touched = mayBeAny ? heard.keySet() : touched(samplesByVoter, heard, missing);
     if (touched.isEmpty() && !mayBeAny) {
-      return Optional.empty();
+      // A computed query may return only what is wrong, and then nobody is seen to be silent.
+      boolean isEmptyResult =
+          heard.isEmpty()
+              && votes.silent() == 0
+              && !partial.stream().allMatch(PartialAnswers::isPlain);
+      return isEmptyResult ? because(NEEDS_ALL, missing) : Optional.empty();
     }
     if (isMeasuredOutage(partial, votes)) {
       return Optional.empty();

@@ -2,11 +2,11 @@ package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.evidence.Signs;
-import dev.panopticon.core.internal.promql.ComputedQueries;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.internal.traffic.RatedRequests;
 import dev.panopticon.core.internal.traffic.TrafficRule;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.sample.Answer;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -58,19 +58,23 @@ final class ClusterExplanation {
     return text.toString();
   }
 
-  /** Names the checks that a source without PromQL cannot answer. */
+  /** Names the checks that saved samples cannot answer. */
   private void computedChecks() {
     List<String> ids = new ArrayList<>();
     for (ComponentStatus component : status.components()) {
       component.checks().stream()
-          .filter(
-              check ->
-                  check.failures().stream().anyMatch(why -> why.contains(ComputedQueries.REASON)))
+          .filter(check -> !check.isAnswered() && needsPrometheus(check))
           .forEach(check -> ids.add(component.component().id() + "/" + check.check().id()));
     }
     if (!ids.isEmpty()) {
       line("  a Prometheus is needed for " + ComponentReasons.abbreviatedList(ids));
     }
+  }
+
+  private boolean needsPrometheus(CheckStatus check) {
+    return check.check().queries().stream()
+        .map(status.scenario().snapshot()::answer)
+        .anyMatch(one -> one instanceof Answer.Failed && one.gap() == Answer.Gap.UNREAD_PAST);
   }
 
   private void rootCause(RootCause cause) {

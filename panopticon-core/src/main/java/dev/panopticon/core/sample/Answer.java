@@ -24,7 +24,7 @@ public sealed interface Answer {
 
   /**
    * Returns a failed answer for a query that this source rejects, although it may be valid. For
-   * example, a source that only supports plain selectors rejects a {@code rate()} query.
+   * example, a source of saved samples rejects a {@code rate()} query.
    */
   static Answer rejected(String cause) {
     return new Failed(cause, Trouble.REJECTED);
@@ -197,7 +197,7 @@ public sealed interface Answer {
     NONE,
     /** The newest samples are too old to be rated. */
     LATE,
-    /** Samples have resumed after a gap, and are still too few to be rated. */
+    /** Samples have begun, or have resumed after a gap, and are still too few to be rated. */
     REFILLING,
     /** Earlier traffic could not be read, so the answer cannot end an open fault. */
     UNREAD_PAST,

@@ -1,7 +1,6 @@
 package dev.panopticon.core.sample;
 
-import dev.panopticon.core.internal.promql.ComputedQueries;
-import dev.panopticon.core.internal.promql.QueryFacts;
+import dev.panopticon.core.internal.engine.CompiledQuery;
 import dev.panopticon.core.internal.text.LabelPattern;
 import dev.panopticon.core.internal.text.Text;
 import java.io.IOException;
@@ -20,8 +19,8 @@ import java.util.stream.Collectors;
 /**
  * A source that answers queries from saved samples instead of a Prometheus server. Immutable.
  *
- * <p>It supports only plain {@link Selector selectors}, such as {@code up{job="db"}}. Any other
- * query fails with a message that says so.
+ * <p>It evaluates PromQL that reads one point in time, such as {@code sum by (job) (up)}. A query
+ * with a range or an offset fails with a message that says so.
  *
  * <p>A query can {@linkplain Query#timed() ask when its samples were scraped}. A sample that was
  * saved without a timestamp then gets the time of the snapshot.
@@ -30,8 +29,13 @@ import java.util.stream.Collectors;
  * query finds a series, the queries fail with "no data" ({@link Answer.Trouble#NO_DATA}).
  */
 public final class RecordedSamples implements SampleSource {
-  private static final String NOT_PLAIN = "recorded samples answer plain selectors only: ";
-  private static final Answer COMPUTED = Answer.rejected(NOT_PLAIN + ComputedQueries.REASON);
+  private static final Answer NEEDS_PAST =
+      needsMore("saved samples show one moment: ranges and offsets need a Prometheus");
+  private static final Answer NEEDS_ONE_REPLICA =
+      needsMore("saved samples of several replicas answer plain selectors only");
+  private static final Answer NOT_COMPUTED =
+      needsMore(
+          "recorded samples answer plain selectors only: functions and operators need a Prometheus");
 
   private static final Set<String> TARGET_METRICS =
       Set.of("up", "scrape_duration_seconds", "scrape_samples_scraped");
@@ -59,11 +63,20 @@ public final class RecordedSamples implements SampleSource {
   private final ReplicaLabels replicaLabels;
   private final ReplicaLabels.Found replicas;
 
-  /** Whether a series that is not recorded does not exist. */
-  private final boolean isComplete;
+  private final Origin origin;
 
   /** Whether no sample has a job or an instance, so that it is unknown which targets are up. */
   private final boolean isWithoutTargets;
+
+  /** Where the samples come from. */
+  private enum Origin {
+    /** They were saved, perhaps from the wrong system. */
+    FILES,
+    /** The caller has passed all series that exist. */
+    CALLER,
+    /** They are all series of a test, which states the results of computed queries itself. */
+    TEST
+  }
 
   private RecordedSamples(
       Instant at,
@@ -72,13 +85,13 @@ public final class RecordedSamples implements SampleSource {
       List<String> remarks,
       List<Labels> missing,
       ReplicaLabels replicaLabels,
-      boolean isComplete) {
-    this.isComplete = isComplete;
+      Origin origin) {
+    this.origin = origin;
     this.remarks = remarks;
     this.at = at;
     this.samples = samples;
     this.isWithoutTargets =
-        !isComplete
+        origin == Origin.FILES
             && !samples.isEmpty()
             && samples.stream()
                 .map(Sample::labels)
@@ -117,7 +130,7 @@ public final class RecordedSamples implements SampleSource {
         List.of(),
         List.of(),
         ReplicaLabels.known(),
-        /* isComplete= */ true);
+        Origin.CALLER);
   }
 
   /**
@@ -134,7 +147,7 @@ public final class RecordedSamples implements SampleSource {
    */
   public RecordedSamples lacking(Collection<Labels> missing) {
     return new RecordedSamples(
-        at, samples, unreadable, remarks, List.copyOf(missing), replicaLabels, isComplete);
+        at, samples, unreadable, remarks, List.copyOf(missing), replicaLabels, origin);
   }
 
   /**
@@ -144,7 +157,7 @@ public final class RecordedSamples implements SampleSource {
    */
   public RecordedSamples withReplicaLabels(Collection<String> labels) {
     return new RecordedSamples(
-        at, samples, unreadable, remarks, missing, replicaLabels.with(labels), isComplete);
+        at, samples, unreadable, remarks, missing, replicaLabels.with(labels), origin);
   }
 
   /**
@@ -152,9 +165,13 @@ public final class RecordedSamples implements SampleSource {
    *
    * <p>Normally, a source that was read from files lets all queries fail with "no data" in that
    * case, because the files may have been saved from the wrong system.
+   *
+   * <p>The copy answers only plain {@linkplain Selector selectors}, so that a test with a few
+   * samples is not rated by sums and joins that it says nothing about.
    */
   public RecordedSamples complete() {
-    return new RecordedSamples(at, samples, unreadable, remarks, missing, replicaLabels, true);
+    return new RecordedSamples(
+        at, samples, unreadable, remarks, missing, replicaLabels, Origin.TEST);
   }
 
   /**
@@ -203,7 +220,7 @@ public final class RecordedSamples implements SampleSource {
         recording.remarks(),
         recording.missing(),
         ReplicaLabels.known(),
-        /* isComplete= */ false);
+        Origin.FILES);
   }
 
   /** Returns the samples in the order they were read. */
@@ -216,7 +233,9 @@ public final class RecordedSamples implements SampleSource {
     Map<Query, Answer> answers = new LinkedHashMap<>();
     queries.forEach(query -> answers.computeIfAbsent(query, this::answer));
     Snapshot snapshot = new Snapshot(at, answers, remarks(answers.values()), replicas.current());
-    return snapshot.isEmpty() && !isComplete ? snapshot.withoutData(NO_SERIES) : snapshot;
+    return snapshot.isEmpty() && origin == Origin.FILES
+        ? snapshot.withoutData(NO_SERIES)
+        : snapshot;
   }
 
   /** Adds a remark for each unreadable scrape, unless an answer with its {@code up} reports it. */
@@ -235,25 +254,51 @@ public final class RecordedSamples implements SampleSource {
   }
 
   private Answer answer(Query query) {
+    QueryReading reading = QueryReading.of(query);
+    CompiledQuery computation = reading.computation();
+    if (!reading.problem().isEmpty()) {
+      return Answer.rejected(reading.problem());
+    }
     try {
-      Selector selector = Selector.parse(QueryFacts.of(query.text()).withoutExcuseOfDown().text());
-      List<Sample> selected = select(selector);
-      List<String> warnings = new ArrayList<>();
-      selected.forEach(
-          sample -> {
-            if (unreadable.containsKey(sample.labels())) {
-              warnings.add(unreadable.get(sample.labels()));
-            }
-          });
-      List<Sample> result =
-          query.isTimed() ? selected.stream().map(sample -> sample.orAt(at)).toList() : selected;
-      return new Answer.Samples(result, warnings, missing(selector));
+      return computation == null
+          ? answer(reading.selectors().get(0), query.isTimed())
+          : compute(computation, reading.selectors());
     } catch (LabelPattern.CostlyException costly) {
       return Answer.failed(String.valueOf(costly.getMessage()));
-    } catch (IllegalArgumentException notPlain) {
-      String reason = ComputedQueries.reason(query.text(), notPlain);
-      return reason.equals(ComputedQueries.REASON) ? COMPUTED : Answer.rejected(NOT_PLAIN + reason);
     }
+  }
+
+  private Answer.Samples answer(Selector selector, boolean isTimed) {
+    List<Sample> selected = select(selector);
+    List<String> warnings = new ArrayList<>();
+    selected.forEach(
+        sample -> {
+          if (unreadable.containsKey(sample.labels())) {
+            warnings.add(unreadable.get(sample.labels()));
+          }
+        });
+    List<Sample> result =
+        isTimed ? selected.stream().map(sample -> sample.orAt(at)).toList() : selected;
+    return new Answer.Samples(result, warnings, missing(selector));
+  }
+
+  private Answer compute(CompiledQuery query, List<Selector> selectors) {
+    if (origin == Origin.TEST) {
+      return NOT_COMPUTED;
+    }
+    if (query.readsOtherTimes()) {
+      return NEEDS_PAST;
+    }
+    if (replicas.current().areSeveral()) {
+      return NEEDS_ONE_REPLICA; // A sum would count each series once for each of them.
+    }
+    return ComputedAnswers.of(
+        query, selectors.stream().map(one -> answer(one, /* isTimed= */ false)).toList(), at);
+  }
+
+  private static Answer needsMore(String cause) {
+    return new Answer.Failed(
+        cause, Answer.Trouble.REJECTED, /* isWrongQuery= */ false, Answer.Gap.UNREAD_PAST);
   }
 
   private List<Labels> missing(Selector selector) {

@@ -19,9 +19,10 @@ public interface SampleSource {
    * Returns a source for an application's own metrics. As in a scrape by Prometheus, each sample
    * gets the labels {@code job} and {@code instance}, and there is a series {@code up}.
    *
-   * <p>The source answers only plain {@linkplain Selector selectors}. A check with any other query
-   * is unknown, and says that it needs a Prometheus. If the supplier throws or its text is invalid,
-   * all queries fail.
+   * <p>The source evaluates PromQL itself, and remembers its scrapes for as long as the queries
+   * read them. So create one and reuse it. A check is unknown until its ranges have been observed,
+   * which for a rate takes two fetches. If the supplier throws or its text is invalid, all queries
+   * fail.
    *
    * @param text returns the metrics in the Prometheus text format or OpenMetrics, as {@code
    *     registry::scrape} of Micrometer does. It is called once for each fetch

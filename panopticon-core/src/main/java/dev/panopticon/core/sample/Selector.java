@@ -16,9 +16,8 @@ import org.jspecify.annotations.Nullable;
  * A plain PromQL selector, which consists of a metric name, label matchers, or both: {@code
  * up{job="a",node=~"n1|n2"}}.
  *
- * <p>This is the only kind of query that can be answered without a Prometheus server. As in
- * Prometheus 3, metric and label names that contain special characters, such as dots, are written
- * in quotes inside the braces: <code>
+ * <p>As in Prometheus 3, metric and label names that contain special characters, such as dots, are
+ * written in quotes inside the braces: <code>
  * {"my.metric", "my.label"="x"}</code>.
  *
  * <p>A missing label is treated as the empty string. A regular expression must match the whole
@@ -64,7 +63,7 @@ public final class Selector {
     }
   }
 
-  private static Selector of(PromqlExpression.Selector parsed) {
+  static Selector of(PromqlExpression.Selector parsed) {
     Optional<String> metric = parsed.metric();
     List<Condition> matchers = new ArrayList<>();
     for (Matcher matcher : parsed.matchers()) {

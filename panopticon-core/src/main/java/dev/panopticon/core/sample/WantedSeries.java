@@ -35,10 +35,9 @@ final class WantedSeries {
     WantedSeries wanted = new WantedSeries(false);
     wanted.add(Selector.parse("up"));
     for (Query query : queries) {
-      try {
-        wanted.add(Selector.parse(query.text()));
-      } catch (IllegalArgumentException notPlain) {
-        // Its answer will say so.
+      QueryReading reading = QueryReading.of(query);
+      if (!reading.readsOtherTimes()) {
+        reading.selectors().forEach(wanted::add);
       }
     }
     return wanted;

@@ -201,15 +201,57 @@ class RecordedSamplesTest {
       delimiter = '|',
       textBlock =
           """
-          sum(up)        | functions and operators need a Prometheus
-          rate(a[5m])    | functions and operators need a Prometheus
+          rate(a[5m])    | saved samples show one moment: ranges and offsets need a Prometheus
+          up offset 5m   | saved samples show one moment: ranges and offsets need a Prometheus
+          limitk(1, up)  | limitk is experimental in PromQL, and needs a Prometheus
           a{b=~"(?=c)"}  | the regular expression uses '(?=', which recorded samples do not match, at character 6 of 'a{b=~"(?=c)"}'
           """)
   void fetch_otherPromql_isAFailedAnswerThatSaysSo(String query, String why) {
     Query asked = Query.of(query);
 
     assertThat(source("up 1\n").fetch(List.of(asked)).answer(asked))
-        .isEqualTo(Answer.rejected("recorded samples answer plain selectors only: " + why));
+        .isInstanceOfSatisfying(Answer.Failed.class, failed -> {
+          assertThat(failed.cause()).isEqualTo(why);
+          assertThat(failed.trouble()).isEqualTo(Answer.Trouble.REJECTED);
+          assertThat(failed.isWrongQuery()).isFalse();
+        });
+  }
+
+  @Test
+  void fetch_sumsAndJoins_areComputedWhateverTheAgeOfASample() {
+    Query query = Query.of("sum(used / on (disk) size) + scalar(time() - timestamp(size{disk='a'}))");
+    RecordedSamples source =
+        source("used{disk=\"a\"} 1\nused{disk=\"b\"} 3 3601000\nsize{disk=\"a\"} 2 1000\nsize{disk=\"b\"} 4\n");
+
+    assertThat(source.fetch(List.of(query)).answer(query))
+        .isEqualTo(Answer.of(Sample.of(Labels.none(), 3601.25)));
+  }
+
+  @Test
+  void fetch_sumThatMayLackATarget_isPartial() {
+    Query query = Query.of("sum(used{job='db'}) or vector(0)");
+    Labels target = Labels.of(Map.of("job", "db", "instance", "db2"));
+
+    assertThat(source("up 1\n").lacking(List.of(target)).fetch(List.of(query)).answer(query))
+        .isEqualTo(new Answer.Samples(List.of(Sample.of(Labels.none(), 0)), List.of(), List.of(target)));
+  }
+
+  @Test
+  void fetch_sumOfSeveralReplicasOrInATest_isRejected() {
+    Query query = Query.of("sum(up)");
+    RecordedSamples replicas = source("up{job=\"a\",replica=\"1\"} 1\nup{job=\"a\",replica=\"2\"} 1\n");
+
+    assertThat(replicas.fetch(List.of(query)).answer(query)).isInstanceOf(Answer.Failed.class);
+    assertThat(source("up 1\n").complete().fetch(List.of(query)).answer(query)).isInstanceOf(Answer.Failed.class);
+  }
+
+  @Test
+  void read_forQueries_keepsTheSeriesOfASum(@TempDir Path saved) throws IOException {
+    Query query = Query.of("sum(used)");
+    Path file = Files.writeString(saved.resolve("a.prom"), "used{disk=\"a\"} 1\nused{disk=\"b\"} 2\n");
+
+    assertThat(RecordedSamples.read(file, List.of(query), Instant.EPOCH).fetch(List.of(query)).answer(query))
+        .isEqualTo(Answer.of(Sample.of(Labels.none(), 3)));
   }
 
   @Test

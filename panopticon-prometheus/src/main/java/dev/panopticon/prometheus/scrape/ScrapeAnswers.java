@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus.scrape;
 
+import dev.panopticon.core.internal.engine.ScrapeMemory;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
@@ -9,20 +10,24 @@ import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /** Answers queries from the samples of all targets. */
 final class ScrapeAnswers {
   private static final int MAX_REMARKS = 10;
 
   private final Instant at;
+  private final List<Sample> all = new ArrayList<>();
   private final RecordedSamples samples;
   private final List<String> aboutAll;
+
+  /** Whether each target or job gave all its samples, by its labels. */
+  private final Map<Labels, Boolean> areScraped = new LinkedHashMap<>();
 
   /** The labels of jobs and targets that have no samples, not even {@code up}. */
   private final Set<Labels> unknown = new LinkedHashSet<>();
@@ -41,12 +46,12 @@ final class ScrapeAnswers {
       Map<ScrapeJob, List<TargetFiles.Problem>> problems,
       Instant at) {
     this.at = at;
-    List<Sample> all = new ArrayList<>();
     Set<Labels> missing = new LinkedHashSet<>();
     for (Scraper.Result scrape : scrapes) {
       all.addAll(scrape.samples());
+      Labels target = Labels.of(scrape.target().labels());
+      areScraped.put(target, true);
       if (!scrape.isWhole()) {
-        Labels target = Labels.of(scrape.target().labels());
         missing.add(target);
         if (scrape.samples().isEmpty()) {
           unknown.add(target);
@@ -65,23 +70,26 @@ final class ScrapeAnswers {
             unknown.add(job.labels());
           }
         });
+    missing.forEach(target -> areScraped.put(target, false));
     samples = RecordedSamples.of(all, at).lacking(missing);
     aboutAll =
         problems.values().stream().flatMap(List::stream).map(TargetFiles.Problem::text).toList();
   }
 
   /**
-   * Returns the answers to plain selectors.
+   * Stores the scrapes, and returns the answers.
    *
    * <p>An answer is partial if it could have matched samples of a target that was not scraped.
    * Warnings about a target are attached to the answers that contain its {@code up} series. If
    * there is no such answer, they become remarks of the snapshot.
    */
-  Snapshot of(Collection<Query> queries) {
-    Map<Query, Answer> plain = samples.fetch(queries).answers();
+  Snapshot of(WantedQueries queries, ScrapeMemory.Poll poll, BooleanSupplier isLate) {
+    Map<Query, Answer> found = new LinkedHashMap<>(samples.fetch(queries.present()).answers());
+    RememberedAnswers.of(poll, all, areScraped, isLate)
+        .forEach((text, answer) -> found.put(Query.of(text), answer));
     Map<Labels, List<String>> unsaid = new LinkedHashMap<>(aboutTargets);
     Map<Query, Answer> answers = new LinkedHashMap<>();
-    plain.forEach(
+    found.forEach(
         (query, answer) -> {
           List<Labels> ups = ups(answer);
           ups.forEach(unsaid::remove);
@@ -93,20 +101,17 @@ final class ScrapeAnswers {
   }
 
   private Answer withWarnings(Answer answer, List<Labels> ups) {
-    List<String> warnings = new ArrayList<>();
+    if (!(answer instanceof Answer.Samples found)) {
+      return answer;
+    }
+    List<String> warnings = new ArrayList<>(found.warnings());
     ups.forEach(up -> warnings.addAll(aboutTargets.getOrDefault(up, List.of())));
-    return answer instanceof Answer.Samples found
-        ? new Answer.Samples(found.samples(), Text.limit(warnings, MAX_REMARKS), missing(found))
-        : answer;
-  }
-
-  /**
-   * If the state of a target or the list of a job's targets is unknown, any series may be missing.
-   */
-  private List<Labels> missing(Answer.Samples found) {
+    List<String> few = Text.limit(warnings, MAX_REMARKS);
+    // If the state of a target or the list of a job's targets is unknown, any series may be
+    // missing.
     return found.missing().stream().anyMatch(unknown::contains)
-        ? List.of(Labels.none())
-        : found.missing();
+        ? new Answer.Samples(found.samples(), few, /* isPartial= */ true)
+        : new Answer.Samples(found.samples(), few, found.missing()).withGap(found.gap());
   }
 
   private List<Labels> ups(Answer answer) {

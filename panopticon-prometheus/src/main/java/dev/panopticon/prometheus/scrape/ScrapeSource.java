@@ -1,11 +1,11 @@
 package dev.panopticon.prometheus.scrape;
 
-import dev.panopticon.core.internal.promql.ComputedQueries;
-import dev.panopticon.core.internal.promql.QueryFacts;
+import dev.panopticon.core.internal.engine.ScrapeMemory;
 import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.RecordedSamples;
 import dev.panopticon.core.sample.SampleSource;
-import dev.panopticon.core.sample.Selector;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.prometheus.access.ClientFile;
 import dev.panopticon.prometheus.access.ClientFileException;
@@ -18,19 +18,22 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 
 /**
  * A source of samples that scrapes exporters directly, for use without a Prometheus server.
  *
  * <p>Each call of {@link #fetch} scrapes all targets once, concurrently, and returns a snapshot
- * with the result of each query. Only plain {@linkplain Selector selectors}, such as {@code
- * up{job="node"}}, are supported. As in Prometheus, samples get the labels {@code job} and {@code
+ * with the result of each query. As in Prometheus, samples get the labels {@code job} and {@code
  * instance} and those of their target, and the series {@code up}, {@code scrape_duration_seconds}
  * and {@code scrape_samples_scraped} are added.
+ *
+ * <p><b>Rates and ranges.</b> The source evaluates PromQL itself, and remembers its scrapes for as
+ * long as the queries read them. A check is unknown until its ranges have been observed, which for
+ * a rate takes two fetches. A copy starts with an empty memory.
  *
  * <p><b>Failed scrapes.</b> If a target cannot be scraped, or even one line of its response is
  * invalid, its {@code up} is 0 and none of its samples are used. The error message is attached as a
@@ -54,23 +57,24 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * the snapshot's remarks.
  *
  * <p><b>Differences from Prometheus.</b> The text formats are parsed as strictly as by Prometheus
- * 2.42, and conflicting labels and duplicate series are handled in the same way. However, no
- * samples are stored, so there is no lookback, and there are no ranges, offsets or PromQL
- * functions. Redirects are not followed. Samples with a timestamp of up to 10 minutes in the future
- * are visible immediately.
+ * 2.42, and conflicting labels and duplicate series are handled in the same way. Native histograms,
+ * experimental PromQL, {@code @} and negative offsets are rejected. Redirects are not followed.
+ * Samples with a timestamp of up to 10 minutes in the future are visible immediately.
  *
- * <p>A source is thread-safe. Create one and reuse it, because it keeps its connections open
+ * <p>A source is thread-safe. Create one and reuse it, because it keeps its scrapes and connections
  * between fetches. {@link #close} ends them at once; otherwise they end when the source is garbage
  * collected.
  */
 public final class ScrapeSource implements SampleSource, AutoCloseable {
   private static final Duration DEFAULT_DEADLINE = Duration.ofSeconds(10);
   private static final int DEFAULT_MAX_IN_FLIGHT = 100;
+  private static final Duration MIN_EVALUATION = Duration.ofSeconds(1);
 
   private final List<ScrapeJob> jobs;
   private final Duration deadline;
   private final int maxInFlight;
   private final Clock clock;
+  private final ScrapeMemory memory = new ScrapeMemory();
 
   /** Shared by all copies. This object is also registered as the owner of their HTTP clients. */
   private final AtomicBoolean isClosed;
@@ -164,77 +168,59 @@ public final class ScrapeSource implements SampleSource, AutoCloseable {
    * Scrapes all targets and returns one answer (the samples, or a failure) for each query, in the
    * same order.
    *
-   * <p>A query that is not a plain selector, for example one that calls a function, is not
-   * evaluated. Its answer says that it was rejected. The snapshot's time is the start of the
-   * scrapes, and each sample has that time unless the exporter provided a timestamp. As in
-   * Prometheus, samples are dropped if their timestamp is more than 5 minutes old or more than 10
-   * minutes in the future. A scrape is only used if it is complete and has at most 64 MiB and
-   * 1,000,000 samples.
+   * <p>The snapshot's time is the start of the scrapes, and each sample has that time unless the
+   * exporter provided a timestamp. As in Prometheus, samples are dropped if their timestamp is more
+   * than 5 minutes old or more than 10 minutes in the future. A scrape is only used if it is
+   * complete and has at most 64 MiB and 1,000,000 samples.
    */
   @Override
   public Snapshot fetch(Collection<Query> queries) {
     Instant at = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-    Map<Query, Answer> rejected = new LinkedHashMap<>();
-    Map<Query, Selector> selectors = new LinkedHashMap<>();
-    for (Query query : new LinkedHashSet<>(List.copyOf(queries))) {
-      try {
-        selectors.put(
-            query, Selector.parse(QueryFacts.of(query.text()).withoutExcuseOfDown().text()));
-      } catch (IllegalArgumentException notPlain) {
-        rejected.put(query, rejected(query, notPlain));
-      }
-    }
-    Snapshot answered =
-        selectors.isEmpty() || isClosed.get() ? new Snapshot(at, Map.of()) : scrape(at, selectors);
+    WantedQueries wanted = WantedQueries.of(queries);
+    Snapshot answered = isClosed.get() ? new Snapshot(at, Map.of()) : scrape(at, queries, wanted);
     if (isClosed.get()) {
       // A scrape that was cut off by closing says nothing about its target.
-      answered = failed(at, selectors, "cannot scrape: the source is closed");
+      answered = failed(at, queries, "cannot scrape: the source is closed");
       close();
     }
-    Map<Query, Answer> answers = new LinkedHashMap<>();
-    for (Query query : queries) {
-      answers.put(query, rejected.getOrDefault(query, answered.answer(query)));
-    }
-    return new Snapshot(at, answers, answered.remarks());
+    return new Snapshot(at, AnswerMaps.of(queries, answered::answer), answered.remarks());
   }
 
-  private Snapshot scrape(Instant at, Map<Query, Selector> selectors) {
+  private Snapshot scrape(Instant at, Collection<Query> queries, WantedQueries wanted) {
+    if (!wanted.needScrape()) {
+      return RecordedSamples.of(List.of(), at).fetch(queries);
+    }
+    long start = System.nanoTime();
+    ScrapeMemory.Poll poll = memory.begin(wanted.past(), at.toEpochMilli());
     Map<ScrapeJob, List<TargetFiles.Problem>> problems = new LinkedHashMap<>();
-    Map<ScrapeTarget, Scraper> scrapers = scrapers(at, selectors.values(), problems);
+    Map<ScrapeTarget, Scraper> scrapers =
+        scrapers(at, labels -> wanted.want(labels, poll), problems);
     try (ScrapeBatch batch = new ScrapeBatch(deadline, maxInFlight, isClosed)) {
-      return new ScrapeAnswers(batch.run(scrapers), problems, at).of(selectors.keySet());
+      ScrapeAnswers answers = new ScrapeAnswers(batch.run(scrapers), problems, at);
+      // A target that hangs can use up the deadline, which must not fail the queries on the others.
+      long end = Math.max(deadline.toNanos(), System.nanoTime() - start + MIN_EVALUATION.toNanos());
+      return answers.of(wanted, poll, () -> System.nanoTime() - start > end);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return failed(at, selectors, "interrupted before all exporters were scraped");
+      return failed(at, queries, "interrupted before all exporters were scraped");
     } catch (Error machine) {
-      return failed(at, selectors, "cannot scrape: " + machine);
+      return failed(at, queries, "cannot scrape: " + machine);
     }
   }
 
-  private static Snapshot failed(Instant at, Map<Query, Selector> selectors, String cause) {
-    return new Snapshot(at, AnswerMaps.of(selectors.keySet(), query -> Answer.failed(cause)));
+  private static Snapshot failed(Instant at, Collection<Query> queries, String cause) {
+    return new Snapshot(at, AnswerMaps.of(queries, query -> Answer.failed(cause)));
   }
 
   private Map<ScrapeTarget, Scraper> scrapers(
-      Instant at,
-      Collection<Selector> selectors,
-      Map<ScrapeJob, List<TargetFiles.Problem>> problems) {
+      Instant at, Predicate<Labels> isWanted, Map<ScrapeJob, List<TargetFiles.Problem>> problems) {
     Map<ScrapeTarget, Scraper> scrapers = new LinkedHashMap<>();
     for (ScrapeJob job : jobs) {
-      Scraper scraper =
-          new Scraper(job, at, labels -> selectors.stream().anyMatch(each -> each.matches(labels)));
+      Scraper scraper = new Scraper(job, at, isWanted);
       job.targets(problem -> problems.computeIfAbsent(job, none -> new ArrayList<>()).add(problem))
           .forEach(target -> scrapers.putIfAbsent(target, scraper));
     }
     return scrapers;
-  }
-
-  private static Answer rejected(Query query, IllegalArgumentException notPlain) {
-    return Answer.rejected(
-        ("without a Prometheus only plain selectors work, such as up{job=\"node\"}: %s;"
-                + " query the series and calculate in the check (queries, value, fold), or use a"
-                + " Prometheus")
-            .formatted(ComputedQueries.reason(query.text(), notPlain)));
   }
 
   /**

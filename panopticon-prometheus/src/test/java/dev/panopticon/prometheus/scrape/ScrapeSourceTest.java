@@ -97,8 +97,16 @@ class ScrapeSourceTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
-      value = {"sum(up)", "rate(x[5m])", "up[5m]", "up offset 5m", "up == 1", "1", "up @ 0", "{}"})
-  void query_thatIsNoPlainSelector_isRejectedWithWhatToDo(String query) {
+      textBlock =
+          """
+          rate(x[5m])        | NO_ANSWER | ranges need two scrapes
+          up offset 5m       | NO_ANSWER | ranges need two scrapes
+          up[5m]             | NO_VECTOR | returns a range vector
+          up @ 0             | REJECTED  | need a Prometheus
+          histogram_count(m) | REJECTED  | native histograms
+          {}                 | REJECTED  | a selector needs a name
+          """)
+  void query_thatCannotBeAnswered_failsWithTheReason(String query, Answer.Trouble trouble, String reason) {
     exporters.with("/a", "m 1\n");
     Answer answer = exporters.source("/a").fetch(List.of(Query.of(query))).answer(Query.of(query));
 
@@ -106,13 +114,8 @@ class ScrapeSourceTest {
         .isInstanceOfSatisfying(
             Answer.Failed.class,
             failed -> {
-              assertThat(failed.trouble()).isEqualTo(Answer.Trouble.REJECTED);
-              assertThat(failed.cause())
-                  .startsWith(
-                      "without a Prometheus only plain selectors work, such as up{job=\"node\"}: ")
-                  .endsWith(
-                      "; query the series and calculate in the check (queries, value, fold), or use"
-                          + " a Prometheus");
+              assertThat(failed.trouble()).isEqualTo(trouble);
+              assertThat(failed.cause()).contains(reason);
             });
   }
 

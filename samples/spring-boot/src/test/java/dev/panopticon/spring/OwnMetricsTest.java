@@ -47,14 +47,14 @@ class OwnMetricsTest {
   }
 
   @Test
-  void checks_thatNeedAPrometheus_shareOneLine() {
+  void checks_thatNeedASecondScrape_shareOneLine() {
     ClusterStatus status =
         rules("jvm-service-trends.yaml")
             .evaluate(SampleSource.ofExposition("shop", "shop1", () -> ""));
 
     assertThat(status.explain())
-        .containsOnlyOnce("need a Prometheus")
-        .contains("shop/requests")
+        .containsOnlyOnce("need two scrapes")
+        .contains("checks are not answered")
         .doesNotContain("increase(");
   }
 

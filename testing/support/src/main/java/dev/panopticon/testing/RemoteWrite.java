@@ -119,7 +119,7 @@ public final class RemoteWrite {
   }
 
   /** Returns the Snappy format without compression: the length, and one literal. */
-  private static byte[] snappy(byte[] plain) {
+  static byte[] snappy(byte[] plain) {
     Message block = new Message();
     block.varint(plain.length);
     block.bytes.write(63 << 2);
@@ -130,8 +130,12 @@ public final class RemoteWrite {
   }
 
   /** A message of Protocol Buffers. */
-  private static final class Message {
+  static final class Message {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+
+    byte[] toBytes() {
+      return bytes.toByteArray();
+    }
 
     Message whole(int field, long value) {
       varint(field * 8L);

@@ -1,11 +1,17 @@
 package dev.panopticon.core.internal.engine;
 
+import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlException;
+import dev.panopticon.core.internal.promql.PromqlExpression.Range;
+import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
+import dev.panopticon.core.internal.promql.PromqlExpression.Shifted;
 import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.LabelPattern;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A PromQL query that is ready to be evaluated. Immutable.
@@ -20,7 +26,16 @@ import java.util.function.BooleanSupplier;
 public final class CompiledQuery {
   private final Node.Vector root;
 
-  private CompiledQuery(Node.Vector root) {
+  /** Null if the query is refused whatever the series are. */
+  private final @Nullable PromqlExpression tree;
+
+  private final boolean readsOtherTimes;
+
+  private CompiledQuery(Node.Vector root, @Nullable PromqlExpression tree) {
+    this.tree = tree;
+    this.readsOtherTimes =
+        tree != null
+            && tree.all().stream().anyMatch(one -> one instanceof Range || one instanceof Shifted);
     this.root = root;
   }
 
@@ -35,7 +50,8 @@ public final class CompiledQuery {
 
   private static CompiledQuery compile(String text) {
     try {
-      return new CompiledQuery(asVector(Compiler.compile(ParsedQuery.parse(text).root())));
+      PromqlExpression tree = ParsedQuery.parse(text).root();
+      return new CompiledQuery(asVector(Compiler.compile(tree)), tree);
     } catch (PromqlException invalid) {
       return refusing(
           RefusalException.invalid(
@@ -49,7 +65,8 @@ public final class CompiledQuery {
     return new CompiledQuery(
         (evaluation, time) -> {
           throw refused;
-        });
+        },
+        null);
   }
 
   private static Node.Vector asVector(Node node) {
@@ -64,6 +81,27 @@ public final class CompiledQuery {
         "the query returns %s instead of an instant vector".formatted(Type.of(node)));
   }
 
+  /** Returns whether it has a range, an offset or {@code @}, so that one scrape is not enough. */
+  public boolean readsOtherTimes() {
+    return readsOtherTimes;
+  }
+
+  /** Returns its selectors; none if it is refused whatever the series are. */
+  public List<Selector> selectors() {
+    return tree == null ? List.of() : tree.selectors();
+  }
+
+  Optional<PromqlExpression> tree() {
+    return Optional.ofNullable(tree);
+  }
+
+  /**
+   * Evaluates the query on a store with one sample of each series, which counts whatever its age.
+   */
+  public Result evaluateOnOneScrape(SeriesStore store, long epochMillis) {
+    return evaluate(new Evaluation(store, Observations.ONE_SCRAPE, epochMillis, () -> false));
+  }
+
   /** Evaluates the query at one time, without a deadline. */
   public Result evaluate(SeriesStore store, long epochMillis) {
     return evaluate(store, epochMillis, () -> false);
@@ -75,12 +113,16 @@ public final class CompiledQuery {
    * @param isLate returns whether the deadline has passed. It is asked again and again
    */
   public Result evaluate(SeriesStore store, long epochMillis, BooleanSupplier isLate) {
+    return evaluate(new Evaluation(store, Observations.COMPLETE, epochMillis, isLate));
+  }
+
+  Result evaluate(Evaluation evaluation) {
     try {
-      return new Result.Vector(root.at(new Evaluation(store, epochMillis, isLate), epochMillis));
+      return new Result.Vector(root.at(evaluation, evaluation.queryTime()));
     } catch (RefusalException refused) {
       return refused.refusal();
     } catch (LabelPattern.CostlyException costly) {
-      return new Result.Refusal(Result.Kind.TOO_EXPENSIVE, String.valueOf(costly.getMessage()));
+      return RefusalException.of(costly).refusal();
     }
   }
 }

@@ -18,6 +18,7 @@ final class Evaluation {
   private static final int SAMPLES_PER_CHECK = 10_000;
 
   private final SeriesStore store;
+  private final Observations observations;
   private final long queryTime;
   private final BooleanSupplier isLate;
   private long samples;
@@ -25,7 +26,8 @@ final class Evaluation {
   private long steps;
   private long subquerySamples;
 
-  Evaluation(SeriesStore store, long queryTime, BooleanSupplier isLate) {
+  Evaluation(SeriesStore store, Observations observations, long queryTime, BooleanSupplier isLate) {
+    this.observations = observations;
     this.store = store;
     this.queryTime = queryTime;
     this.isLate = isLate;
@@ -34,6 +36,10 @@ final class Evaluation {
   /** Returns the time of the whole query. The steps of a subquery have other times. */
   long queryTime() {
     return queryTime;
+  }
+
+  Observations observations() {
+    return observations;
   }
 
   List<Series> select(SeriesFilter filter) {
@@ -57,7 +63,7 @@ final class Evaluation {
   void countSteps(long more) {
     steps += more;
     if (steps > MAX_STEPS) {
-      throw tooMany("has", MAX_STEPS, "steps in subqueries: use a longer step");
+      throw tooManySteps();
     }
   }
 
@@ -75,6 +81,10 @@ final class Evaluation {
       throw new RefusalException(
           Result.Kind.TOO_EXPENSIVE, "the query was not finished by the deadline");
     }
+  }
+
+  static RefusalException tooManySteps() {
+    return tooMany("has", MAX_STEPS, "steps in subqueries: use a longer step");
   }
 
   private static RefusalException tooMany(String verb, int limit, String rest) {

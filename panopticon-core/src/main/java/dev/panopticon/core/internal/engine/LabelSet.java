@@ -7,6 +7,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * Immutable.
  *
  * <p>The package of the public {@code Labels} depends on the evaluator, so it cannot be used here.
- * {@code Labels.of(set.pairs())} and {@code LabelSet.of(labels.asMap())} convert between the two.
+ * {@code Labels.of(set.pairs())} and {@code LabelSet.ofSorted(labels::forEach)} convert between the
+ * two.
  */
 public final class LabelSet {
   static final String NAME = "__name__";
@@ -42,6 +45,17 @@ public final class LabelSet {
         pairs.add(label.getValue());
       }
     }
+    return new LabelSet(pairs.toArray(String[]::new));
+  }
+
+  /** Returns the labels that {@code Labels.forEach} passes on: sorted, and none of them empty. */
+  public static LabelSet ofSorted(Consumer<BiConsumer<String, String>> forEach) {
+    List<String> pairs = new ArrayList<>(16);
+    forEach.accept(
+        (name, value) -> {
+          pairs.add(name);
+          pairs.add(value);
+        });
     return new LabelSet(pairs.toArray(String[]::new));
   }
 

@@ -1,5 +1,7 @@
 package dev.panopticon.core.internal.engine;
 
+import dev.panopticon.core.internal.text.LabelPattern;
+
 /** Ends the compilation or evaluation of a query. {@link CompiledQuery} turns it into a result. */
 final class RefusalException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -22,6 +24,10 @@ final class RefusalException extends RuntimeException {
   static RefusalException experimental(String feature) {
     return new RefusalException(
         Result.Kind.UNSUPPORTED, feature + " is experimental in PromQL, and needs a Prometheus");
+  }
+
+  static RefusalException of(LabelPattern.CostlyException costly) {
+    return new RefusalException(Result.Kind.TOO_EXPENSIVE, String.valueOf(costly.getMessage()));
   }
 
   Result.Refusal refusal() {

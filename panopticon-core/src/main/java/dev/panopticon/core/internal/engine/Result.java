@@ -26,6 +26,8 @@ public sealed interface Result {
     /** The query fails on these series, as it would in Prometheus: a join is ambiguous, say. */
     FAILED,
     /** The query exceeds a limit or the deadline. */
-    TOO_EXPENSIVE
+    TOO_EXPENSIVE,
+    /** A {@link ScrapeMemory} has fewer than two scrapes in a range that ends now. */
+    UNOBSERVED
   }
 }

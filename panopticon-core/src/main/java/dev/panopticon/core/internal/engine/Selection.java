@@ -72,10 +72,9 @@ record Selection(PromqlExpression operand, long offset, Optional<Modifier> at) {
     if (!(operand instanceof Range range)) {
       throw RefusalException.invalid("offset and @ must follow a selector, a range or a subquery");
     }
-    long length = positiveMillis(range.length());
+    long length = length(range);
     if (range.isSubquery()) {
-      long step = range.step().map(Selection::positiveMillis).orElse(DEFAULT_STEP_MILLIS);
-      return subquery(subqueryOperand(range), length, step);
+      return subquery(range, subqueryOperand(range));
     }
     if (range.operand() instanceof Selector selector) {
       return range(SeriesFilter.of(selector), length);
@@ -90,7 +89,7 @@ record Selection(PromqlExpression operand, long offset, Optional<Modifier> at) {
       List<Series> selected = evaluation.select(filter);
       List<Element> elements = new ArrayList<>(selected.size());
       for (Series series : selected) {
-        Element latest = series.latest(end - LOOK_BACK_MILLIS, end);
+        Element latest = series.latest(evaluation.observations().lookBackStart(end), end);
         if (latest != null) {
           elements.add(latest);
         }
@@ -102,11 +101,12 @@ record Selection(PromqlExpression operand, long offset, Optional<Modifier> at) {
   private Node.Matrix range(SeriesFilter filter, long length) {
     return (evaluation, time) -> {
       long end = end(evaluation, time);
-      return windows(evaluation, evaluation.select(filter), end - length, end);
+      long start = evaluation.observations().rangeStart(end - length, end);
+      return windows(evaluation, evaluation.select(filter), start, end);
     };
   }
 
-  private static Node.Vector subqueryOperand(Range subquery) {
+  static Node.Vector subqueryOperand(Range subquery) {
     // Ranges of ranges are rejected before they are compiled, because they can be very deep.
     boolean isRange = of(subquery.operand()).operand() instanceof Range;
     if (!isRange && Compiler.compile(subquery.operand()) instanceof Node.Vector vector) {
@@ -116,9 +116,15 @@ record Selection(PromqlExpression operand, long offset, Optional<Modifier> at) {
   }
 
   /** The steps of a subquery are the multiples of its step, whenever the query is evaluated. */
-  private Node.Matrix subquery(Node.Vector inner, long length, long step) {
+  private Node.Matrix subquery(Range range, Node.Vector inner) {
+    long length = length(range);
+    long step = step(range);
     return (evaluation, time) -> {
       long end = end(evaluation, time);
+      KeptSubquery kept = evaluation.observations().kept(range);
+      if (kept != null) {
+        return windows(evaluation, kept.results(end - length, end), end - length, end);
+      }
       long first = Math.floorDiv(end - length, step) + 1;
       long last = Math.floorDiv(end, step);
       evaluation.countSteps(last - first + 1);
@@ -155,6 +161,14 @@ record Selection(PromqlExpression operand, long offset, Optional<Modifier> at) {
     return at.get() instanceof Modifier.At fixed
         ? Math.round(fixed.epochSeconds() * 1000) - offset
         : evaluation.queryTime() - offset;
+  }
+
+  static long length(Range range) {
+    return positiveMillis(range.length());
+  }
+
+  static long step(Range subquery) {
+    return subquery.step().map(Selection::positiveMillis).orElse(DEFAULT_STEP_MILLIS);
   }
 
   private static long positiveMillis(Length length) {

@@ -44,14 +44,41 @@ final class Series {
     values[end++] = value;
   }
 
-  /** Moves the samples to the start of arrays that have room for a quarter more. */
+  /** Moves the samples to the start of arrays that have room for some more. */
   private void resize() {
     int size = end - first;
-    int capacity = size + size / 4 + 4;
+    int capacity = capacity(size);
     times = Arrays.copyOfRange(times, first, first + capacity);
     values = Arrays.copyOfRange(values, first, first + capacity);
     first = 0;
     end = size;
+  }
+
+  /** Returns the number of samples and markers. */
+  int size() {
+    return end - first + staleTimes.length;
+  }
+
+  /** Returns whether a marker follows the newest sample. */
+  boolean isStale() {
+    return staleTimes.length > 0 && newest() == newestMarker();
+  }
+
+  /** Removes the samples and markers before a time. */
+  void dropBefore(long time) {
+    while (first < end && times[first] < time) {
+      first++;
+    }
+    if (staleTimes.length > 0 && staleTimes[0] < time) {
+      staleTimes = Arrays.stream(staleTimes).filter(marker -> marker >= time).toArray();
+    }
+    if (times.length > capacity(capacity(end - first))) {
+      resize();
+    }
+  }
+
+  private static int capacity(int size) {
+    return size + size / 8 + 4;
   }
 
   /** Marks the series as ended, unless it is already. */

@@ -84,6 +84,22 @@ final class SeriesFilter {
     return "";
   }
 
+  /** Like {@link #matches}, but true if a regular expression takes too long to tell. */
+  boolean mayMatch(LabelSet labels) {
+    try {
+      return matches(labels);
+    } catch (LabelPattern.CostlyException unknown) {
+      return true;
+    }
+  }
+
+  /** Returns whether it may select a series that has the labels of a target, and unknown others. */
+  boolean mayMatchSeriesOf(LabelSet target) {
+    List<Condition> known =
+        conditions.stream().filter(one -> !target.value(one.label()).isEmpty()).toList();
+    return new SeriesFilter(known).mayMatch(target);
+  }
+
   boolean matches(LabelSet labels) {
     for (Condition condition : conditions) {
       if (!condition.matches(labels.value(condition.label()))) {

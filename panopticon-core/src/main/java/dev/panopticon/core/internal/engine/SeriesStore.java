@@ -65,6 +65,15 @@ public final class SeriesStore {
     return series;
   }
 
+  /** Removes the series that have neither samples nor markers. */
+  void removeEmpty() {
+    if (all.values().removeIf(series -> series.size() == 0)) {
+      byMetric.values().forEach(own -> own.removeIf(series -> series.size() == 0));
+      byMetric.values().removeIf(List::isEmpty);
+      selections.clear();
+    }
+  }
+
   List<Series> select(SeriesFilter filter) {
     List<Series> selected = selections.get(filter);
     if (selected == null) {

@@ -8,6 +8,9 @@
  * <p>To read the code, start at {@code Compiler}, which checks the types of a query and turns each
  * part into a {@code Node}. {@code Functions}, {@code Aggregations} and {@code Operator} have one
  * definition for each name of the language, and {@code Evaluation} enforces the limits.
+ *
+ * <p>{@link dev.panopticon.core.internal.engine.ScrapeMemory} keeps the past for sources that have
+ * no server.
  */
 @NullMarked
 package dev.panopticon.core.internal.engine;

@@ -54,7 +54,7 @@ record SnapshotMemory(long bytes, long textBytes, int samples) {
     return 2 * textBytes + 40L * samples;
   }
 
-  private static long used() {
+  static long used() {
     long least = Long.MAX_VALUE;
     for (int i = 0; i < 3; i++) {
       System.gc();

@@ -115,10 +115,12 @@ class EvaluatorIT {
     LabelSet series = LabelSet.of(named);
     SortedMap<Long, Double> samples = new TreeMap<>();
     long shift = random.nextBoolean() ? 0 : 1000L * random.nextInt(15);
+    // The lowest bucket is always there, because RandomQueries avoids fractions below it.
+    boolean hasGaps = !"-1".equals(labels.get("le"));
     double value = 0;
-    for (int age = SCRAPES - random.nextInt(30); age >= 0; age--) {
+    for (int age = SCRAPES - (hasGaps ? random.nextInt(30) : 0); age >= 0; age--) {
       long time = END.toEpochMilli() - age * INTERVAL_MILLIS - shift;
-      if (random.nextInt(40) == 0) {
+      if (hasGaps && random.nextInt(40) == 0) {
         samples.put(time, RemoteWrite.STALE);
         store.markStale(series, time);
       } else {
@@ -126,7 +128,7 @@ class EvaluatorIT {
         samples.put(time, value);
         store.add(series, time, value);
       }
-      age -= random.nextInt(25) == 0 ? random.nextInt(28) : 0;
+      age -= hasGaps && random.nextInt(25) == 0 ? random.nextInt(28) : 0;
     }
     request.add(name, labels, samples);
   }

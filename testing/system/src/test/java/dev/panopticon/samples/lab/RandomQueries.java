@@ -46,7 +46,8 @@ final class RandomQueries {
       case 3 -> "%s %s (%s)".formatted(pick("avg stddev stdvar"), grouping(), exact(depth));
       case 4 -> "quantile %s (%s, %s)".formatted(grouping(), quantile(), exact(depth));
       case 5 -> "quantile_over_time(%s, %s)".formatted(quantile(), range(depth));
-      case 6 -> "predict_linear(%s, %s)".formatted(range(depth), number());
+      // Whether a line through infinite values is NaN or infinite depends on the order of the sums.
+      case 6 -> "predict_linear(hits_total[%s]%s, %s)".formatted(length(), modifier(), number());
       case 7 -> "histogram_quantile(%s, %s)".formatted(quantile(), buckets());
       // Prometheus 3.5 returns NaN within a first bucket that starts at -Inf. Later versions do
       // not.
@@ -69,7 +70,7 @@ final class RandomQueries {
       case 3, 4 -> "%s %s (%s)".formatted(pick("sum min max count group"), grouping(), inner);
       case 5 -> "(%s %s %s)".formatted(inner, operator(), scalar());
       case 6 -> "(%s %s %s)".formatted(scalar(), operator(), inner);
-      case 7 -> "(%s %s %s (%s))".formatted(inner, operator(), matching(), exact(depth - 1));
+      case 7 -> join(inner, exact(depth - 1));
       case 8 ->
           "(%s %s %s %s)"
               .formatted(inner, pick("and or unless"), pick(" on() on(a) ignoring(b)"), exact(0));
@@ -90,6 +91,20 @@ final class RandomQueries {
       case 13 -> "clamp(%s, %s, %s)".formatted(inner, number(), number());
       default -> "%s(vector(time() + 86400 * %d))".formatted(pick(OF_DATES), random.nextInt(999));
     };
+  }
+
+  /**
+   * Prometheus 3.5 accepts an ambiguous match if a comparison drops all series but one. Later
+   * versions do not, so such comparisons get operands that match without ambiguity.
+   */
+  private String join(String left, String right) {
+    String operator = operator();
+    if (operator.matches("[=!<>]+")) {
+      return random.nextBoolean()
+          ? "(max by (a, b) (%s) %s max by (a, b) (%s))".formatted(left, operator, right)
+          : "(max by (a) (%s) %s on (a) group_right () %s)".formatted(left, operator, "level");
+    }
+    return "(%s %s %s (%s))".formatted(left, operator, matching(), right);
   }
 
   private String range(int depth) {

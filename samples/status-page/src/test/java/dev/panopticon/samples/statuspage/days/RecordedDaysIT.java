@@ -99,6 +99,9 @@ class RecordedDaysIT {
           "docker/thesis12",
           "node2, node3 are gone");
 
+  /** The recordings that are also rated without the server, by the evaluator of the core. */
+  private static final List<String> EVALUATED = List.of("cluster/blog", "docker/swarm");
+
   private static final Duration INTERVAL = Duration.ofSeconds(EventScore.INTERVAL_SECONDS);
   private static final Map<String, List<Verdict>> VERDICTS = new TreeMap<>();
 
@@ -138,6 +141,9 @@ class RecordedDaysIT {
       assertVerdicts(lane, statuses.stream().map(ScoredRound::of).toList(), softly);
       assertSentences(lane, statuses, source, softly);
       assertFloor(lane, rounds, source, softly);
+      if (EVALUATED.contains(lane.toString())) {
+        new EvaluatedDay(lane, server.uri()).assertSameRatings(rules, statuses, softly);
+      }
       switch (lane.day() + "/" + lane.name()) {
         case "cluster/cluster" -> {
           // The pods of a node fail one after the other, so it matters when the rounds fall.

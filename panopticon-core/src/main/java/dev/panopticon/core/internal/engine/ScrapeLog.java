@@ -1,0 +1,91 @@
+package dev.panopticon.core.internal.engine;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** When a source has scraped, and so which times it has observed. */
+final class ScrapeLog {
+  /** The time of something that has not happened yet. */
+  static final long NEVER = Long.MAX_VALUE;
+
+  private final Series times = new Series(LabelSet.NONE);
+
+  /** The time of the last successful scrape of each target, and of the one before it. */
+  private Map<LabelSet, Successes> targets = new HashMap<>();
+
+  private long last = Long.MIN_VALUE;
+  private long interval;
+  private long unbrokenSince = NEVER;
+
+  private record Successes(long last, long beforeLast) {}
+
+  /**
+   * Notes a scrape.
+   *
+   * @param areScraped whether each target gave its samples
+   */
+  void add(long now, Map<LabelSet, Boolean> areScraped) {
+    boolean isAfterGap = last < now - Selection.LOOK_BACK_MILLIS;
+    unbrokenSince = isAfterGap ? now : unbrokenSince;
+    interval = isAfterGap ? 0 : now - last;
+    last = now;
+    times.add(now, 1);
+    Map<LabelSet, Successes> next = new HashMap<>();
+    areScraped.forEach(
+        (target, isScraped) -> {
+          Successes known =
+              targets.getOrDefault(target, new Successes(Long.MIN_VALUE, Long.MIN_VALUE));
+          next.put(target, isScraped ? new Successes(now, known.last()) : known);
+        });
+    targets = next;
+  }
+
+  /** Returns the time of the last scrape, or {@link Long#MIN_VALUE}. */
+  long last() {
+    return last;
+  }
+
+  /** Returns the time between the last two scrapes, or 0 if there was a gap. */
+  long interval() {
+    return interval;
+  }
+
+  /** Returns the first scrape after the last gap that was longer than the look-back. */
+  long unbrokenSince() {
+    return unbrokenSince;
+  }
+
+  /** Returns the scrapes in {@code (start, end]}, or null if there are none. */
+  @Nullable Window between(long start, long end) {
+    return times.window(start, end);
+  }
+
+  /** Returns whether the scrapes of a range begin about as soon after its start as is usual. */
+  static boolean reachesStart(Window scrapes) {
+    long unobserved = scrapes.time(0) - scrapes.start();
+    long observed = scrapes.time(scrapes.size() - 1) - scrapes.time(0);
+    return unobserved <= (scrapes.end() - scrapes.start()) / 10
+        || (scrapes.size() > 1 && unobserved <= 2 * observed / (scrapes.size() - 1));
+  }
+
+  /** Returns the targets that were just scraped, but not twice after a time. */
+  List<LabelSet> targetsWithOneScrapeAfter(long start) {
+    List<LabelSet> found = new ArrayList<>();
+    targets.forEach(
+        (target, successes) -> {
+          if (successes.last() == last && successes.beforeLast() <= start) {
+            found.add(target);
+          }
+        });
+    return found;
+  }
+
+  /** Forgets the scrapes before a time, and counts the others. */
+  int trim(long cutoff) {
+    times.dropBefore(cutoff);
+    return times.size();
+  }
+}

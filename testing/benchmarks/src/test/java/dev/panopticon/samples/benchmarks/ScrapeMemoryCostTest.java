@@ -1,0 +1,14 @@
+package dev.panopticon.samples.benchmarks;
+
+import dev.panopticon.core.rating.Rating;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class ScrapeMemoryCostTest {
+  @Test
+  void service_isRatedFromTheRememberedScrapes() throws Exception {
+    assertThat(ScrapeMemoryCost.measure(ScrapeMemoryCost.SERVICE, Duration.ofMinutes(20)).rating())
+        .isEqualTo(Rating.HEALTHY);
+  }
+}
