@@ -105,18 +105,14 @@ final class UnobservedTime {
 
   /** Returns whether only the longer windows and the past of a request check read a query. */
   private boolean isOptional(Query query) {
-    Optional<TrafficFormula> formula = TrafficFormula.of(check);
-    if (formula.isEmpty()) {
-      return false;
-    }
     List<String> readers =
         check.question().inputs().stream()
             .filter(input -> input.alternatives().contains(query))
             .map(Question.Input::name)
             .toList();
-    return readers.isEmpty()
-        ? formula.get().guard().flatMap(FailureGuard::probe).equals(Optional.of(query))
-        : readers.stream().allMatch(UnobservedTime::isBeyondShortWindow);
+    return TrafficFormula.of(check).isPresent()
+        && !readers.isEmpty()
+        && readers.stream().allMatch(UnobservedTime::isBeyondShortWindow);
   }
 
   private static boolean isBeyondShortWindow(String input) {

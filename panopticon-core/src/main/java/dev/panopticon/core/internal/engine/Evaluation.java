@@ -42,8 +42,8 @@ final class Evaluation {
     return observations;
   }
 
-  List<Series> select(SeriesFilter filter) {
-    List<Series> selected = store.select(filter);
+  List<Series> select(SeriesFilter filter, long until) {
+    List<Series> selected = store.select(filter, until);
     countSamples(selected.size());
     return selected;
   }

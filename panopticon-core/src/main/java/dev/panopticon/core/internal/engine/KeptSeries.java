@@ -44,8 +44,9 @@ final class KeptSeries {
         if (retention == Wishes.UNWANTED) {
           continue;
         }
-        entry = new Entry(store.series(sample.labels()), retention);
-        entries.put(sample.labels(), entry);
+        LabelSet labels = sample.labels().interned();
+        entry = new Entry(store.series(labels, Math.min(sample.sampledAt(), now)), retention);
+        entries.put(labels, entry);
       }
       add(entry.series, sample, now);
       entry.lastScraped = now;

@@ -21,16 +21,18 @@ final class LabelFunctions {
     String source = arguments.string(3);
     LabelPattern pattern = SeriesFilter.pattern(arguments.string(4), LabelPattern::parseWithGroups);
     long references = replacement.chars().filter(c -> c == '$').count();
-    return relabel(
-        vector,
-        labels -> {
-          String value = labels.value(source);
-          requireShort(references * value.length());
-          return pattern
-              .replace(value, replacement)
-              .map(replaced -> labels.with(target, replaced))
-              .orElse(labels);
-        });
+    LabelSet.Change change =
+        new LabelSet.Change(
+            List.of("label_replace", target, replacement, source, arguments.string(4)),
+            labels -> {
+              String value = labels.value(source);
+              requireShort(references * value.length());
+              return pattern
+                  .replace(value, replacement)
+                  .map(replaced -> labels.with(target, replaced))
+                  .orElse(labels);
+            });
+    return relabel(vector, change::apply);
   }
 
   /** Compiles {@code label_join(vector, target, separator, source, ...)}. */

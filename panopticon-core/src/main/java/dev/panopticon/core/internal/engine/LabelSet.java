@@ -1,5 +1,6 @@
 package dev.panopticon.core.internal.engine;
 
+import java.util.function.UnaryOperator;
 import dev.panopticon.core.internal.text.Names;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,6 +24,8 @@ public final class LabelSet {
   static final String NAME = "__name__";
   static final LabelSet NONE = new LabelSet(new String[0]);
 
+  private static final int MAX_CHANGES = 6;
+
   /** Names and values in turn, sorted by name. */
   private final String[] pairs;
 
@@ -30,6 +33,43 @@ public final class LabelSet {
 
   /** Kept because nearly every function drops the name. A race is harmless. */
   private @Nullable LabelSet withoutName;
+
+  /** The results of some changes, because the same queries run on a series in every poll. */
+  private @Nullable Changed changed;
+
+  /** A change of labels that is a pure function, so that its results can be kept. */
+  static final class Change {
+    private final String name;
+    private final UnaryOperator<LabelSet> function;
+
+    /**
+     * Creates a change.
+     *
+     * @param definition all that its results depend on, apart from the labels
+     */
+    Change(List<String> definition, UnaryOperator<LabelSet> function) {
+      this.name = String.join(",", definition.stream().map(Names::quoted).toList()).intern();
+      this.function = function;
+    }
+
+    LabelSet apply(LabelSet labels) {
+      Changed first = labels.changed;
+      for (Changed known = first; known != null; known = known.next()) {
+        if (known.name().equals(name)) {
+          return known.result();
+        }
+      }
+      LabelSet result = function.apply(labels);
+      int count = first == null ? 0 : first.count();
+      // The empty set is shared by all stores, and would keep its results for good.
+      if (count < MAX_CHANGES && labels.pairs.length > 0) {
+        labels.changed = new Changed(name, result, count + 1, first);
+      }
+      return result;
+    }
+  }
+
+  private record Changed(String name, LabelSet result, int count, @Nullable Changed next) {}
 
   private LabelSet(String[] pairs) {
     this.pairs = pairs;
@@ -74,6 +114,11 @@ public final class LabelSet {
     return "";
   }
 
+  /** Returns an equal set whose strings are shared, which saves memory and makes comparisons quick. */
+  LabelSet interned() {
+    return new LabelSet(Arrays.stream(pairs).map(String::intern).toArray(String[]::new));
+  }
+
   String metric() {
     return value(NAME);
   }
@@ -86,13 +131,13 @@ public final class LabelSet {
     }
     int rest = before < pairs.length && pairs[before].equals(name) ? before + 2 : before;
     int newRest = value.isEmpty() ? before : before + 2;
-    String[] changed = Arrays.copyOf(pairs, newRest + pairs.length - rest);
+    String[] copy = Arrays.copyOf(pairs, newRest + pairs.length - rest);
     if (!value.isEmpty()) {
-      changed[before] = name;
-      changed[before + 1] = value;
+      copy[before] = name;
+      copy[before + 1] = value;
     }
-    System.arraycopy(pairs, rest, changed, newRest, pairs.length - rest);
-    return new LabelSet(changed);
+    System.arraycopy(pairs, rest, copy, newRest, pairs.length - rest);
+    return new LabelSet(copy);
   }
 
   LabelSet withoutName() {

@@ -20,7 +20,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class ScrapeMemory {
   /** The most samples that are kept. Beyond it, the oldest are dropped. Each takes 16 bytes. */
-  static final int MAX_SAMPLES = 1_400_000;
+  static final int MAX_SAMPLES = 1_200_000;
 
   /** The most series that are kept. Beyond it, nothing is. */
   static final int MAX_SERIES = 50_000;

@@ -86,7 +86,7 @@ record Selection(PromqlExpression operand, long offset, Optional<Modifier> at) {
   private Node.Vector instant(SeriesFilter filter) {
     return (evaluation, time) -> {
       long end = end(evaluation, time);
-      List<Series> selected = evaluation.select(filter);
+      List<Series> selected = evaluation.select(filter, end);
       List<Element> elements = new ArrayList<>(selected.size());
       for (Series series : selected) {
         Element latest = series.latest(evaluation.observations().lookBackStart(end), end);
@@ -102,7 +102,7 @@ record Selection(PromqlExpression operand, long offset, Optional<Modifier> at) {
     return (evaluation, time) -> {
       long end = end(evaluation, time);
       long start = evaluation.observations().rangeStart(end - length, end);
-      return windows(evaluation, evaluation.select(filter), start, end);
+      return windows(evaluation, evaluation.select(filter, end), start, end);
     };
   }
 

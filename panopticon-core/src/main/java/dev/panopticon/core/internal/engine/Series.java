@@ -19,6 +19,9 @@ final class Series {
   /** The times of the staleness markers. They are kept apart so that a range needs no copy. */
   private long[] staleTimes = NO_TIMES;
 
+  /** The time of the last sample that is lower than the one before it. */
+  private long lastFall = Long.MIN_VALUE;
+
   Series(LabelSet labels) {
     this.labels = labels;
   }
@@ -39,6 +42,9 @@ final class Series {
   void add(long time, double value) {
     if (end == times.length) {
       resize();
+    }
+    if (end > first && value < values[end - 1]) {
+      lastFall = time;
     }
     times[end] = time;
     values[end++] = value;
@@ -105,7 +111,7 @@ final class Series {
   @Nullable Window window(long after, long until) {
     int from = indexAfter(times, first, end, after);
     int to = indexAfter(times, from, end, until);
-    return from == to ? null : new Window(labels, after, until, times, values, from, to);
+    return from == to ? null : new Window(labels, after, until, times, values, from, to, lastFall > times[from]);
   }
 
   /** Returns the first index in {@code [from, to]} that has no time up to the given one. */

@@ -22,6 +22,9 @@ public final class SeriesStore {
   /** What each filter selects, until a series is added or removed. */
   private final Map<SeriesFilter, List<Series>> selections = new ConcurrentHashMap<>();
 
+  /** No sample is older. Most steps of a subquery over days lie before it in a test. */
+  private long oldest = Long.MAX_VALUE;
+
   /** Creates an empty store. */
   public SeriesStore() {}
 
@@ -44,7 +47,7 @@ public final class SeriesStore {
   }
 
   private Series appendable(LabelSet labels, long time) {
-    Series series = series(labels);
+    Series series = series(labels, time);
     if (time <= series.newest()) {
       throw new IllegalArgumentException(
           "the samples of %s must be in the order of time, and each time may occur once"
@@ -53,8 +56,13 @@ public final class SeriesStore {
     return series;
   }
 
-  /** Returns the series with these labels, which is created if it is new. */
-  Series series(LabelSet labels) {
+  /**
+   * Returns the series with these labels, which is created if it is new.
+   *
+   * @param since the time of the next sample that is added to it
+   */
+  Series series(LabelSet labels, long since) {
+    oldest = Math.min(oldest, since);
     Series series = all.get(labels);
     if (series == null) {
       series = new Series(labels);
@@ -74,7 +82,11 @@ public final class SeriesStore {
     }
   }
 
-  List<Series> select(SeriesFilter filter) {
+  /** Returns the series that a filter selects, or none if the store begins after a time. */
+  List<Series> select(SeriesFilter filter, long until) {
+    if (until < oldest) {
+      return List.of();
+    }
     List<Series> selected = selections.get(filter);
     if (selected == null) {
       String metric = filter.metric();

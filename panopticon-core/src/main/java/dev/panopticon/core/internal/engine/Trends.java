@@ -15,7 +15,7 @@ final class Trends {
   static double increase(Window window) {
     double first = window.value(0);
     double growth = last(window) - first;
-    for (int i = 1; i < window.size(); i++) {
+    for (int i = 1; window.mayFall() && i < window.size(); i++) {
       if (window.value(i) < window.value(i - 1)) {
         growth += window.value(i - 1);
       }

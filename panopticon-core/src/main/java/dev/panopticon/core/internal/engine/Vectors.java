@@ -1,5 +1,6 @@
 package dev.panopticon.core.internal.engine;
 
+import java.util.stream.Stream;
 import dev.panopticon.core.internal.promql.PromqlExpression.Grouping;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -43,7 +44,7 @@ final class Vectors {
 
   /** Returns the elements, or fails if two have the same labels. */
   static List<Element> requireDistinct(List<Element> elements) {
-    Set<LabelSet> seen = new HashSet<>();
+    Set<LabelSet> seen = new HashSet<>(2 * elements.size());
     for (Element element : elements) {
       if (!seen.add(element.labels())) {
         throw RefusalException.failed(
@@ -56,10 +57,14 @@ final class Vectors {
   /** Returns the labels that {@code by}, {@code without}, {@code on} or {@code ignoring} leave. */
   static UnaryOperator<LabelSet> key(Grouping grouping) {
     List<String> names = grouping.labels();
-    if (grouping.keyword().equals("by") || grouping.keyword().equals("on")) {
-      return names.isEmpty() ? labels -> LabelSet.NONE : labels -> labels.only(names);
+    boolean isKept = grouping.keyword().equals("by") || grouping.keyword().equals("on");
+    if (names.isEmpty()) {
+      return isKept ? labels -> LabelSet.NONE : LabelSet::withoutName;
     }
-    return names.isEmpty() ? LabelSet::withoutName : labels -> labels.withoutName().without(names);
+    return new LabelSet.Change(
+            Stream.concat(Stream.of(isKept ? "by" : "without"), names.stream()).toList(),
+            labels -> isKept ? labels.only(names) : labels.withoutName().without(names))
+        ::apply;
   }
 
   /** Groups elements by a key, in the order in which the keys occur. */

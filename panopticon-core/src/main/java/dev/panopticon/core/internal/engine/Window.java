@@ -9,8 +9,10 @@ final class Window implements Values {
   private final double[] values;
   private final int from;
   private final int size;
+  private final boolean mayFall;
 
-  Window(LabelSet labels, long start, long end, long[] times, double[] values, int from, int to) {
+  Window(LabelSet labels, long start, long end, long[] times, double[] values, int from, int to, boolean mayFall) {
+    this.mayFall = mayFall;
     this.labels = labels;
     this.start = start;
     this.end = end;
@@ -31,6 +33,11 @@ final class Window implements Values {
 
   long end() {
     return end;
+  }
+
+  /** Returns false if no sample is lower than the one before it, as is usual for a counter. */
+  boolean mayFall() {
+    return mayFall;
   }
 
   long time(int index) {

@@ -190,7 +190,7 @@ class ScrapeMemoryTest {
     }
 
     assertThat(last.get(longRange).coverage()).isEqualTo(Coverage.PART);
-    assertThat(last.get(longRange).warnings().get(0)).contains("at most", "1400000 samples");
+    assertThat(last.get(longRange).warnings().get(0)).contains("at most", "1200000 samples");
     assertThat(last.get("changes(hits{i='0'}[1h])").coverage()).isEqualTo(Coverage.WHOLE);
   }
 

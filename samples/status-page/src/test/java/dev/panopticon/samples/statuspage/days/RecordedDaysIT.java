@@ -100,7 +100,7 @@ class RecordedDaysIT {
           "node2, node3 are gone");
 
   /** The recordings that are also rated without the server, by the evaluator of the core. */
-  private static final List<String> EVALUATED = List.of("cluster/blog", "docker/swarm");
+  private static final List<String> EVALUATED = List.of("cluster/blog", "docker/compose");
 
   private static final Duration INTERVAL = Duration.ofSeconds(EventScore.INTERVAL_SECONDS);
   private static final Map<String, List<Verdict>> VERDICTS = new TreeMap<>();
