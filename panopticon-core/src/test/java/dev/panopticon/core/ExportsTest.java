@@ -37,7 +37,9 @@ class ExportsTest {
         .filteredOn(ModuleDescriptor.Exports::isQualified)
         .extracting(ModuleDescriptor.Exports::source, ModuleDescriptor.Exports::targets)
         .containsExactlyInAnyOrder(
-            tuple("dev.panopticon.core.internal.engine", Set.of("dev.panopticon.prometheus", "dev.panopticon.rules")),
+            tuple(
+                "dev.panopticon.core.internal.engine",
+                Set.of("dev.panopticon.prometheus", "dev.panopticon.rules")),
             tuple("dev.panopticon.core.internal.incident", Set.of("dev.panopticon.prometheus")),
             tuple(
                 "dev.panopticon.core.internal.promql",

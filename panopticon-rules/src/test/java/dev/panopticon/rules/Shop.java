@@ -52,7 +52,7 @@ final class Shop implements SampleSource {
                     sample(Map.of("__name__", "ok", "app", name), failing.contains(name) ? 0 : 1))
             .toList();
     Map<Query, Answer> answers =
-        new LinkedHashMap<>(RecordedSamples.of(samples, now).fetch(queries).answers());
+        new LinkedHashMap<>(RecordedSamples.of(samples, now).complete().fetch(queries).answers());
     answers.replaceAll(this::answer);
     return new Snapshot(now, answers);
   }

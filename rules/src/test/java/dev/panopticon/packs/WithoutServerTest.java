@@ -1,6 +1,7 @@
 package dev.panopticon.packs;
 
-import java.util.List;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
@@ -14,14 +15,16 @@ import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.testing.SourceClocks;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
-/** An application rates its own metrics, in simulated time. What was not observed is not healthy. */
+/**
+ * An application rates its own metrics, in simulated time. What was not observed is not healthy.
+ */
 class WithoutServerTest {
   private static final Instant START = Instant.parse("2026-03-02T12:00:00Z");
   private static final Duration INTERVAL = Duration.ofSeconds(15);
@@ -106,7 +109,10 @@ class WithoutServerTest {
   }
 
   private static CheckStatus check(ClusterStatus status) {
-    return status.components().get(0).checks().stream().filter(one -> one.check().id().equals("check")).findFirst().orElseThrow();
+    return status.components().get(0).checks().stream()
+        .filter(one -> one.check().id().equals("check"))
+        .findFirst()
+        .orElseThrow();
   }
 
   @Test
@@ -158,7 +164,8 @@ class WithoutServerTest {
     var unused = poll(cluster);
 
     assertThat(check(after("2m", cluster)).reason())
-        .contains("the query reads the last 1d, which will have been scraped by 2026-03-03T12:00:00Z");
+        .contains(
+            "the query reads the last 1d, which will have been scraped by 2026-03-03T12:00:00Z");
   }
 
   @Test
@@ -254,13 +261,41 @@ class WithoutServerTest {
 
   @Test
   void savedScrape_answersSumsButNoRanges() {
-    RecordedSamples saved = RecordedSamples.of(SampleText.parse(scrape() + "up{job=\"shop\",instance=\"shop1\"} 1"), START);
+    RecordedSamples saved =
+        RecordedSamples.of(
+            SampleText.parse(scrape() + "up{job=\"shop\",instance=\"shop1\"} 1"), START);
 
-    assertThat(rules("sum(requests_total)", "value == 2000", "by: whole-cluster").evaluate(saved).rating())
+    assertThat(
+            rules("sum(requests_total)", "value == 2000", "by: whole-cluster")
+                .evaluate(saved)
+                .rating())
         .isEqualTo(Rating.HEALTHY);
     assertThat(rules(SHARE_OF_FAILURES, "value < 0.05").evaluate(saved).explain())
         .startsWith("unknown")
         .contains("a Prometheus is needed for shop/check");
+  }
+
+  @Test
+  void family_isDiscoveredInEachPollAlthoughItsPastIsUnknown() {
+    Cluster rules =
+        RuleFiles.parse(
+            "shop.yaml",
+            """
+            panopticon: 1
+            cluster: shop
+            components:
+              queues:
+                each: { query: queue, label: instance }
+                checks:
+                  length: { query: 'queue{instance="${name}"}', voters: 1, healthy: value < 5 }
+            """,
+            Map.of());
+
+    for (int i = 0; i < 4; i++) {
+      ClusterStatus status = after("15s", rules.discover(own));
+      assertThat(status.ratingOf("shop1/length")).isEqualTo(Rating.HEALTHY);
+      assertThat(status.rating()).as(status.explain()).isEqualTo(Rating.HEALTHY);
+    }
   }
 
   @Test

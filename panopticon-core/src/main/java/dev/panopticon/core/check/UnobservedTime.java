@@ -1,6 +1,5 @@
 package dev.panopticon.core.check;
 
-import dev.panopticon.core.internal.traffic.FailureGuard;
 import dev.panopticon.core.internal.traffic.SteadyRule;
 import dev.panopticon.core.internal.traffic.Window;
 import dev.panopticon.core.rating.Rating;

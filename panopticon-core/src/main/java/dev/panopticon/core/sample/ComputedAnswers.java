@@ -65,7 +65,7 @@ final class ComputedAnswers {
         case UNOBSERVED ->
             new Answer.Failed(
                 refusal.reason(),
-                Answer.Trouble.NO_ANSWER,
+                Answer.Trouble.REJECTED,
                 /* isWrongQuery= */ false,
                 Answer.Gap.REFILLING);
       };

@@ -210,18 +210,22 @@ class RecordedSamplesTest {
     Query asked = Query.of(query);
 
     assertThat(source("up 1\n").fetch(List.of(asked)).answer(asked))
-        .isInstanceOfSatisfying(Answer.Failed.class, failed -> {
-          assertThat(failed.cause()).isEqualTo(why);
-          assertThat(failed.trouble()).isEqualTo(Answer.Trouble.REJECTED);
-          assertThat(failed.isWrongQuery()).isFalse();
-        });
+        .isInstanceOfSatisfying(
+            Answer.Failed.class,
+            failed -> {
+              assertThat(failed.cause()).isEqualTo(why);
+              assertThat(failed.trouble()).isEqualTo(Answer.Trouble.REJECTED);
+              assertThat(failed.isWrongQuery()).isFalse();
+            });
   }
 
   @Test
   void fetch_sumsAndJoins_areComputedWhateverTheAgeOfASample() {
-    Query query = Query.of("sum(used / on (disk) size) + scalar(time() - timestamp(size{disk='a'}))");
+    Query query =
+        Query.of("sum(used / on (disk) size) + scalar(time() - timestamp(size{disk='a'}))");
     RecordedSamples source =
-        source("used{disk=\"a\"} 1\nused{disk=\"b\"} 3 3601000\nsize{disk=\"a\"} 2 1000\nsize{disk=\"b\"} 4\n");
+        source(
+            "used{disk=\"a\"} 1\nused{disk=\"b\"} 3 3601000\nsize{disk=\"a\"} 2 1000\nsize{disk=\"b\"} 4\n");
 
     assertThat(source.fetch(List.of(query)).answer(query))
         .isEqualTo(Answer.of(Sample.of(Labels.none(), 3601.25)));
@@ -233,24 +237,31 @@ class RecordedSamplesTest {
     Labels target = Labels.of(Map.of("job", "db", "instance", "db2"));
 
     assertThat(source("up 1\n").lacking(List.of(target)).fetch(List.of(query)).answer(query))
-        .isEqualTo(new Answer.Samples(List.of(Sample.of(Labels.none(), 0)), List.of(), List.of(target)));
+        .isEqualTo(
+            new Answer.Samples(List.of(Sample.of(Labels.none(), 0)), List.of(), List.of(target)));
   }
 
   @Test
   void fetch_sumOfSeveralReplicasOrInATest_isRejected() {
     Query query = Query.of("sum(up)");
-    RecordedSamples replicas = source("up{job=\"a\",replica=\"1\"} 1\nup{job=\"a\",replica=\"2\"} 1\n");
+    RecordedSamples replicas =
+        source("up{job=\"a\",replica=\"1\"} 1\nup{job=\"a\",replica=\"2\"} 1\n");
 
     assertThat(replicas.fetch(List.of(query)).answer(query)).isInstanceOf(Answer.Failed.class);
-    assertThat(source("up 1\n").complete().fetch(List.of(query)).answer(query)).isInstanceOf(Answer.Failed.class);
+    assertThat(source("up 1\n").complete().fetch(List.of(query)).answer(query))
+        .isInstanceOf(Answer.Failed.class);
   }
 
   @Test
   void read_forQueries_keepsTheSeriesOfASum(@TempDir Path saved) throws IOException {
     Query query = Query.of("sum(used)");
-    Path file = Files.writeString(saved.resolve("a.prom"), "used{disk=\"a\"} 1\nused{disk=\"b\"} 2\n");
+    Path file =
+        Files.writeString(saved.resolve("a.prom"), "used{disk=\"a\"} 1\nused{disk=\"b\"} 2\n");
 
-    assertThat(RecordedSamples.read(file, List.of(query), Instant.EPOCH).fetch(List.of(query)).answer(query))
+    assertThat(
+            RecordedSamples.read(file, List.of(query), Instant.EPOCH)
+                .fetch(List.of(query))
+                .answer(query))
         .isEqualTo(Answer.of(Sample.of(Labels.none(), 3)));
   }
 

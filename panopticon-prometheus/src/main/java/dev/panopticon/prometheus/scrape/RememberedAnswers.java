@@ -52,7 +52,7 @@ final class RememberedAnswers {
       return refusal.kind() == Result.Kind.UNOBSERVED
           ? new Answer.Failed(
               refusal.reason(),
-              Answer.Trouble.NO_ANSWER,
+              Answer.Trouble.REJECTED,
               /* isWrongQuery= */ false,
               Answer.Gap.REFILLING)
           : Answer.rejected(refusal.reason());

@@ -1,7 +1,9 @@
 package dev.panopticon.prometheus.scrape;
 
-import dev.panopticon.core.check.Condition;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.Condition;
 import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
@@ -19,7 +21,6 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class RememberedScrapesTest {
   private static final Query RATE = Query.of("rate(hits[1m]) * 15");
@@ -98,7 +99,11 @@ class RememberedScrapesTest {
   @Test
   void emptyFilter_isNotHealthyUntilEachTargetHasTwoScrapes() {
     Check check =
-        Check.of("hits", "rate(hits[1m]) > 100", new Voters(List.of("instance"), 0, List.of(), Optional.empty(), true), Condition.of("false", row -> false));
+        Check.of(
+            "hits",
+            "rate(hits[1m]) > 100",
+            new Voters(List.of("instance"), 0, List.of(), Optional.empty(), true),
+            Condition.of("false", row -> false));
     List<Rating> ratings = new ArrayList<>();
     for (boolean isSecondUp : List.of(false, false, true, true)) {
       ratings.add(check.rate(poll(isSecondUp, check.queries().get(0)), "instance").rating());

@@ -99,14 +99,15 @@ class ScrapeSourceTest {
       delimiter = '|',
       textBlock =
           """
-          rate(x[5m])        | NO_ANSWER | ranges need two scrapes
-          up offset 5m       | NO_ANSWER | ranges need two scrapes
+          rate(x[5m])        | REJECTED  | ranges need two scrapes
+          up offset 5m       | REJECTED  | ranges need two scrapes
           up[5m]             | NO_VECTOR | returns a range vector
           up @ 0             | REJECTED  | need a Prometheus
           histogram_count(m) | REJECTED  | native histograms
           {}                 | REJECTED  | a selector needs a name
           """)
-  void query_thatCannotBeAnswered_failsWithTheReason(String query, Answer.Trouble trouble, String reason) {
+  void query_thatCannotBeAnswered_failsWithTheReason(
+      String query, Answer.Trouble trouble, String reason) {
     exporters.with("/a", "m 1\n");
     Answer answer = exporters.source("/a").fetch(List.of(Query.of(query))).answer(Query.of(query));
 

@@ -1,13 +1,16 @@
 package dev.panopticon.testing;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.panopticon.testing.RemoteWrite.Message;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -15,8 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Reads all samples of a Prometheus by remote read, the only API that shows staleness markers. */
 public final class RemoteRead {
@@ -36,7 +37,9 @@ public final class RemoteRead {
         HttpClient.newHttpClient()
             .send(
                 HttpRequest.newBuilder(server.resolve("/api/v1/read"))
-                    .POST(BodyPublishers.ofByteArray(RemoteWrite.snappy(new Message().add(1, query).toBytes())))
+                    .POST(
+                        BodyPublishers.ofByteArray(
+                            RemoteWrite.snappy(new Message().add(1, query).toBytes())))
                     .build(),
                 BodyHandlers.ofByteArray());
     assertThat(response.statusCode()).isEqualTo(200);
@@ -48,7 +51,8 @@ public final class RemoteRead {
     }
   }
 
-  private static void series(ByteBuffer series, BiConsumer<Map<String, String>, List<Point>> action) {
+  private static void series(
+      ByteBuffer series, BiConsumer<Map<String, String>, List<Point>> action) {
     Map<String, String> labels = new HashMap<>();
     List<Point> points = new ArrayList<>();
     while (series.hasRemaining()) {

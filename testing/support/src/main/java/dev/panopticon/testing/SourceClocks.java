@@ -1,9 +1,9 @@
 package dev.panopticon.testing;
 
-import java.time.InstantSource;
 import java.lang.reflect.Method;
 import java.time.Clock;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneOffset;
 
 /** Replaces the clock of a source, so that a test decides how old its samples are. */

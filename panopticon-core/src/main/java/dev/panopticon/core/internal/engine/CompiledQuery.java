@@ -1,8 +1,8 @@
 package dev.panopticon.core.internal.engine;
 
-import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlException;
+import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlExpression.Range;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
 import dev.panopticon.core.internal.promql.PromqlExpression.Shifted;

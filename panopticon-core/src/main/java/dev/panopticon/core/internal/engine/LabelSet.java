@@ -1,6 +1,5 @@
 package dev.panopticon.core.internal.engine;
 
-import java.util.function.UnaryOperator;
 import dev.panopticon.core.internal.text.Names;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,7 +114,9 @@ public final class LabelSet {
     return "";
   }
 
-  /** Returns an equal set whose strings are shared, which saves memory and makes comparisons quick. */
+  /**
+   * Returns an equal set whose strings are shared, which saves memory and makes comparisons quick.
+   */
   LabelSet interned() {
     return new LabelSet(Arrays.stream(pairs).map(String::intern).toArray(String[]::new));
   }

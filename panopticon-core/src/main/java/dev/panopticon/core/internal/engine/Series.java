@@ -111,7 +111,9 @@ final class Series {
   @Nullable Window window(long after, long until) {
     int from = indexAfter(times, first, end, after);
     int to = indexAfter(times, from, end, until);
-    return from == to ? null : new Window(labels, after, until, times, values, from, to, lastFall > times[from]);
+    return from == to
+        ? null
+        : new Window(labels, after, until, times, values, from, to, lastFall > times[from]);
   }
 
   /** Returns the first index in {@code [from, to]} that has no time up to the given one. */

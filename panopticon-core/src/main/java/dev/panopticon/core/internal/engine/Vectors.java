@@ -1,6 +1,5 @@
 package dev.panopticon.core.internal.engine;
 
-import java.util.stream.Stream;
 import dev.panopticon.core.internal.promql.PromqlExpression.Grouping;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** What functions and operators share when they compute an instant vector. */
 final class Vectors {

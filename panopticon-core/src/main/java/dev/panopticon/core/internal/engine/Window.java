@@ -11,7 +11,15 @@ final class Window implements Values {
   private final int size;
   private final boolean mayFall;
 
-  Window(LabelSet labels, long start, long end, long[] times, double[] values, int from, int to, boolean mayFall) {
+  Window(
+      LabelSet labels,
+      long start,
+      long end,
+      long[] times,
+      double[] values,
+      int from,
+      int to,
+      boolean mayFall) {
     this.mayFall = mayFall;
     this.labels = labels;
     this.start = start;

@@ -1,5 +1,8 @@
 package dev.panopticon.core.internal.engine;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
 import dev.panopticon.core.internal.engine.Recalled.Coverage;
 import dev.panopticon.testing.TestSize;
 import java.time.Duration;
@@ -14,8 +17,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
 
 class ScrapeMemoryTest {
   private static final LabelSet TARGET = SeriesNotation.labels("{instance='a'}");
@@ -173,7 +174,10 @@ class ScrapeMemoryTest {
     var unused = hits(0, 1, query);
     long time = START + 15_000;
     var alsoUnused =
-        poll(time, List.of(new Element(HITS, 1, time), new Element(HITS.with("i", "2"), 1, time)), query);
+        poll(
+            time,
+            List.of(new Element(HITS, 1, time), new Element(HITS.with("i", "2"), 1, time)),
+            query);
 
     assertThat(hits(30, 1, query).result()).isInstanceOf(Result.Refusal.class);
     assertThat(hits(180, 1, query).result()).isInstanceOf(Result.Vector.class);
@@ -186,7 +190,12 @@ class ScrapeMemoryTest {
     Map<String, Recalled> last = Map.of();
     for (long time = START; time < START + Duration.ofHours(9).toMillis(); time += 15_000) {
       long at = time;
-      last = poll(time, series.stream().map(one -> new Element(one, 1, at)).toList(), longRange, "changes(hits{i='0'}[1h])");
+      last =
+          poll(
+              time,
+              series.stream().map(one -> new Element(one, 1, at)).toList(),
+              longRange,
+              "changes(hits{i='0'}[1h])");
     }
 
     assertThat(last.get(longRange).coverage()).isEqualTo(Coverage.PART);

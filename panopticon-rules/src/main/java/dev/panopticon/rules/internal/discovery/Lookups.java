@@ -56,7 +56,7 @@ final class Lookups {
    *
    * @param rows the current rows, followed by the remembered ones
    * @param failure why rows may be missing, or an empty string
-   * @param isAsWritten whether the source cannot compute, as with saved samples
+   * @param isAsWritten whether the source has no past, as with saved samples
    */
   record Result(Instant at, Set<List<String>> rows, String failure, boolean isAsWritten) {}
 
@@ -82,7 +82,7 @@ final class Lookups {
     for (Lookup lookup : lookups) {
       Answer answer = now.answer(lookup.current());
       Remembered known = remembered.get(lookup);
-      if (is(answer, Answer.Trouble.REJECTED)) {
+      if (is(answer, Answer.Trouble.REJECTED) || Answers.lacksPast(answer)) {
         further.put(lookup, lookup.saved().selector());
       } else if (!is(answer, Answer.Trouble.NO_ANSWER)
           && (known == null || !known.isUsable(lookup, now.at()))) {
@@ -108,11 +108,13 @@ final class Lookups {
     for (Lookup lookup : lookups) {
       Optional<Answer> second = Optional.ofNullable(further.get(lookup)).map(more::answer);
       Answer current = now.answer(lookup.current());
-      results.put(
-          lookup,
-          isSaved && is(current, Answer.Trouble.REJECTED)
-              ? saved(lookup, now.at(), second.orElse(current))
-              : result(lookup, now.at(), current, second, ofCalls.contains(lookup)));
+      if (Answers.lacksPast(current) || (isSaved && is(current, Answer.Trouble.REJECTED))) {
+        results.put(lookup, seen(lookup, now.at(), lookup.saved().filter(second.orElse(current))));
+      } else if (second.filter(Answers::lacksPast).isPresent()) {
+        results.put(lookup, seen(lookup, now.at(), current));
+      } else {
+        results.put(lookup, result(lookup, now.at(), current, second, ofCalls.contains(lookup)));
+      }
     }
     return results;
   }
@@ -165,8 +167,9 @@ final class Lookups {
     return known != null && Duration.between(known.updated(), now).abs().compareTo(MAX_GAP) <= 0;
   }
 
-  private Result saved(Lookup lookup, Instant at, Answer answer) {
-    Set<List<String>> rows = rows(lookup, lookup.saved().filter(answer));
+  /** Adds the rows of earlier rounds to the current ones, for a source that has no past. */
+  private Result seen(Lookup lookup, Instant at, Answer answer) {
+    Set<List<String>> rows = rows(lookup, answer);
     Map<List<String>, Instant> seen = new LinkedHashMap<>(lastSeen.getOrDefault(lookup, Map.of()));
     seen.values()
         .removeIf(last -> Duration.between(last, at).abs().compareTo(lookup.remember()) >= 0);

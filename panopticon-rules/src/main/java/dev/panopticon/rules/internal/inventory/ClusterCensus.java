@@ -54,8 +54,10 @@ public record ClusterCensus(List<String> values, String failure) {
                             "group by (%s) (last_over_time(%s[%dm]%s))"
                                 .formatted(Names.label(label), one, within.toMinutes(), offset))
                     .collect(Collectors.joining(" or "))));
-    if (answer instanceof Answer.Failed failed && failed.trouble() == Answer.Trouble.REJECTED) {
-      answer = source.probe(Query.of(selectors.get(0))); // saved samples cannot be grouped
+    if (Answers.lacksPast(answer)
+        || (answer instanceof Answer.Failed failed
+            && failed.trouble() == Answer.Trouble.REJECTED)) {
+      answer = source.probe(Query.of(selectors.get(0))); // a source without a server has no past
     }
     return new ClusterCensus(
         Answers.samples(answer).stream()

@@ -5,6 +5,7 @@ import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.rules.internal.promql.Answers;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -48,10 +49,7 @@ final class Replies {
     }
   }
 
-  /**
-   * Returns the samples of a query. Saved samples cannot be grouped, so there its selectors are
-   * read.
-   */
+  /** Returns the samples of a query. If the source has no past for it, its selectors are read. */
   List<Sample> samples(Query query) {
     if (isBeyondSource(query)) {
       List<Query> selectors = Sign.of(query.text()).selectors().stream().map(Query::of).toList();
@@ -73,12 +71,16 @@ final class Replies {
           ? ""
           : failed.cause();
     }
-    return answer instanceof Answer.Samples all && all.isPartial()
+    return answer instanceof Answer.Samples all && all.isPartial() && !isBeyondSource(query)
         ? "the answer is partial, so series may be missing"
         : "";
   }
 
   private boolean isBeyondSource(Query query) {
+    if (lacksPast(query)) {
+      canCompute = false;
+      return true;
+    }
     if (!isRejected(query)) {
       return false;
     }
@@ -88,12 +90,19 @@ final class Replies {
     return !canCompute;
   }
 
+  private boolean lacksPast(Query query) {
+    Answer answer = answers.get(query);
+    return answer != null && Answers.lacksPast(answer);
+  }
+
   private boolean isRejected(Query query) {
     return answers.get(query) instanceof Answer.Failed failed
         && failed.trouble() == Answer.Trouble.REJECTED;
   }
 
-  /** Returns false if the source has turned out to read only plain selectors. */
+  /**
+   * Returns false if the source has turned out to have no past, or to read only plain selectors.
+   */
   boolean canCompute() {
     return canCompute;
   }

@@ -65,6 +65,17 @@ public final class Answers {
         : answer;
   }
 
+  /**
+   * Returns whether a query reads more of the past than a source without a server has. Such a
+   * source has one saved scrape, or the scrapes since it started.
+   */
+  public static boolean lacksPast(Answer answer) {
+    return (answer.gap() == Answer.Gap.REFILLING || answer.gap() == Answer.Gap.UNREAD_PAST)
+        && (answer instanceof Answer.Failed failed
+            ? failed.trouble() == Answer.Trouble.REJECTED
+            : ((Answer.Samples) answer).isPartial());
+  }
+
   /** Returns why samples may be missing from an answer, or an empty string. */
   public static String failure(Answer answer) {
     if (answer instanceof Answer.Failed failed) {

@@ -1,13 +1,15 @@
 package dev.panopticon.samples.till;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.panopticon.core.watch.Watch;
 import dev.panopticon.testing.Polling;
 import dev.panopticon.testing.SourceClocks;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -16,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** The application with real requests. Only the clock of its source is simulated. */
 class TillTest {
@@ -64,7 +65,8 @@ class TillTest {
   }
 
   /** Sends ten requests in each 15 seconds, and waits for a poll after them. */
-  private void serve(ConfigurableApplicationContext till, String path, Duration time) throws Exception {
+  private void serve(ConfigurableApplicationContext till, String path, Duration time)
+      throws Exception {
     Watch watch = till.getBean(Watch.class);
     for (long seconds = 0; seconds < time.toSeconds(); seconds += 15) {
       for (int i = 0; i < 10; i++) {
@@ -75,7 +77,8 @@ class TillTest {
     }
   }
 
-  private HttpResponse<String> get(ConfigurableApplicationContext till, String path) throws Exception {
+  private HttpResponse<String> get(ConfigurableApplicationContext till, String path)
+      throws Exception {
     String port = till.getEnvironment().getRequiredProperty("local.server.port");
     return client.send(
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).build(),

@@ -1,9 +1,10 @@
 package dev.panopticon.samples.benchmarks;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.panopticon.core.rating.Rating;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class ScrapeMemoryCostTest {
   @Test

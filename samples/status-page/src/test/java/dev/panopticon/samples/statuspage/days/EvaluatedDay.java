@@ -28,7 +28,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.assertj.core.api.SoftAssertions;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** A recording whose queries are answered by the evaluator of the core, instead of Prometheus. */
 final class EvaluatedDay {
@@ -105,7 +104,9 @@ final class EvaluatedDay {
     return result instanceof Result.Vector vector
         ? Answer.of(
             vector.elements().stream()
-                .map(one -> new Sample(Labels.of(one.labels().pairs()), one.value(), one.sampledAt()))
+                .map(
+                    one ->
+                        new Sample(Labels.of(one.labels().pairs()), one.value(), one.sampledAt()))
                 .toList())
         : Answer.rejected(((Result.Refusal) result).reason());
   }
