@@ -126,8 +126,6 @@ class LiveCheckTest {
     assertThat(source.asked())
         .extracting(Query::text)
         .containsExactly(
-            "consul_raft_leeder",
-            "group by (__name__) ({__name__=~\"consul_.*|.*_leeder\"})",
-            "{__name__=~\"consul_.*|.*_leeder\"}");
+            "consul_raft_leeder", "group by (__name__) ({__name__=~\"consul_.*|.*_leeder\"})");
   }
 }

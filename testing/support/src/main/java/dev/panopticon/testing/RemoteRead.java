@@ -105,7 +105,7 @@ public final class RemoteRead {
       switch (tag & 3) {
         case 0 -> {
           int length = 1 + (size < 60 ? size : unsigned(packed, size - 59));
-          plain.put(packed.array(), packed.position(), length);
+          plain.put(packed.slice(packed.position(), length));
           packed.position(packed.position() + length);
         }
         case 1 -> copy(plain, (size >> 3 << 8) | unsigned(packed, 1), 4 + (size & 7));

@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * @param count the number of members, plus one if some series lack the label
  * @param calls pairs of the names of a caller and a callee
  * @param problems the reasons why members or calls may be missing
- * @param isAsWritten whether the source cannot compute, as with saved samples
+ * @param isAsWritten whether the source has no past, as with saved samples
  */
 record FamilyFindings(
     Map<String, Map<String, String>> members,

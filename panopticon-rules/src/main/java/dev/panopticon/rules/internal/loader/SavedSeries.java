@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.function.DoublePredicate;
 
 /**
- * The plain selector that finds the same label values as a simple computed query. Saved samples and
- * rule tests cannot compute, but discovery only needs to know which series exist.
+ * The plain selector that finds the same label values as a simple computed query. Saved samples
+ * have no past and rule tests cannot compute, but discovery only needs to know which series exist.
  *
  * @param selector the only selector of the query
  * @param filter the comparison that the query makes

@@ -106,6 +106,7 @@ class PacksIT {
 
   private static List<String> unanswered() {
     return RecordedSamples.of(List.of(), Instant.EPOCH)
+        .complete()
         .fetch(queries())
         .answers()
         .entrySet()
