@@ -75,6 +75,9 @@ final class DockerList {
           .map(known::get)
           .ifPresent(one -> one.since = Math.min(one.since, start.value()));
     }
+    if (!replies.canCompute()) {
+      return replies.failure().isEmpty(); // Only the answers have shown that there is no past.
+    }
     queries.forEach(
         (age, query) -> {
           for (Sample old : replies.needed(query)) {

@@ -34,6 +34,7 @@ final class Replies {
     if (!open.isEmpty()) {
       answers.putAll(source.fetch(open).answers());
     }
+    canCompute &= queries.stream().noneMatch(this::lacksPast);
   }
 
   /** Returns the samples of a query without which a fault could be missed. */
@@ -86,8 +87,8 @@ final class Replies {
     }
     Query computed = Query.of("vector(1)");
     ask(List.of(computed));
-    canCompute = !isRejected(computed);
-    return !canCompute;
+    canCompute &= !isRejected(computed);
+    return isRejected(computed);
   }
 
   private boolean lacksPast(Query query) {

@@ -40,6 +40,9 @@ record WorkloadPast(
     Query atZero = ofWorkloads("min_over_time(%s[5m]) == 0"::formatted);
     asked.addAll(List.of(recent, earlier, atZero));
     replies.ask(asked);
+    if (!replies.canCompute()) {
+      return true; // The source has no such past, and asking again would not change that.
+    }
     addWanted(earlier, now.minus(WorkloadMemory.REMOVAL));
     addWanted(recent, now);
     replies.samples(atZero).stream()

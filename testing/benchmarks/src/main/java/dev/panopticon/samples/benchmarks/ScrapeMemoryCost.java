@@ -27,10 +27,12 @@ import java.util.Map;
  */
 public final class ScrapeMemoryCost {
   private static final Duration INTERVAL = Duration.ofSeconds(15);
+  private static final Duration WEEK = Duration.ofDays(7);
+  private static final int SKIPPED = 16;
   private static final int ROUTES = 250;
   private static final int[] STATUSES = {200, 302, 404, 500};
 
-  /** The last polls are measured. Ten minutes of them include all steps of the subqueries. */
+  /** The last polls are measured. They include the steps of all subqueries. */
   private static final int MEASURED = 400;
 
   private static final String HEAD = "panopticon: 1\ncluster: shop\ncomponents:\n  shop:\n";
@@ -66,16 +68,19 @@ public final class ScrapeMemoryCost {
   /** The means of the measured polls, and the state after the last. */
   record Measurement(double megabytes, double pollMillis, double parseMillis, Rating rating) {}
 
-  /** Takes the number of simulated hours, which is 168 by default. */
+  /**
+   * Takes the number of hours at the end of the week with a poll every 15 seconds, by default all.
+   * Before them, there is one every 4 minutes.
+   */
   public static void main(String[] args) throws ReflectiveOperationException {
-    run(System.out, Duration.ofHours(args.length == 0 ? 168 : Long.parseLong(args[0])));
+    run(System.out, args.length == 0 ? WEEK : Duration.ofHours(Long.parseLong(args[0])));
   }
 
-  private static void run(PrintStream out, Duration time) throws ReflectiveOperationException {
+  private static void run(PrintStream out, Duration dense) throws ReflectiveOperationException {
     out.println("| rules | heap | a poll | parsing | poll / parsing | rating |");
-    print(out, "a share of failures over 5m", measure(SHARE.formatted("5m"), time));
-    print(out, "`service.yaml`", measure(SERVICE, time));
-    print(out, "a share of failures over 1d", measure(SHARE.formatted("1d"), time));
+    print(out, "a share of failures over 5m", measure(SHARE.formatted("5m"), WEEK, dense));
+    print(out, "`service.yaml`", measure(SERVICE, WEEK, dense));
+    print(out, "a share of failures over 1d", measure(SHARE.formatted("1d"), WEEK, dense));
   }
 
   private static void print(PrintStream out, String name, Measurement one) {
@@ -90,11 +95,13 @@ public final class ScrapeMemoryCost {
         one.rating().word());
   }
 
-  static Measurement measure(String rules, Duration time) throws ReflectiveOperationException {
-    return new ScrapeMemoryCost().poll(RuleFiles.parse("shop.yaml", rules, Map.of()), time);
+  static Measurement measure(String rules, Duration time, Duration dense)
+      throws ReflectiveOperationException {
+    return new ScrapeMemoryCost().poll(RuleFiles.parse("shop.yaml", rules, Map.of()), time, dense);
   }
 
-  private Measurement poll(Cluster cluster, Duration time) throws ReflectiveOperationException {
+  private Measurement poll(Cluster cluster, Duration time, Duration dense)
+      throws ReflectiveOperationException {
     Collection<Query> queries = cluster.queries();
     long before = SnapshotMemory.used();
     SampleSource source = simulated(SampleSource.ofExposition("shop", "shop1", () -> scrape));
@@ -103,6 +110,9 @@ public final class ScrapeMemoryCost {
     Rating rating = Rating.UNKNOWN;
     for (long poll = 0; poll <= polls; poll++) {
       now = now.plus(INTERVAL);
+      if (poll < polls - dense.dividedBy(INTERVAL) && poll % SKIPPED != 0) {
+        continue;
+      }
       scrape = scrape(poll);
       long start = processorNanos();
       Snapshot snapshot = source.fetch(queries);

@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Test;
 class ScrapeMemoryCostTest {
   @Test
   void service_isRatedFromTheRememberedScrapes() throws Exception {
-    assertThat(ScrapeMemoryCost.measure(ScrapeMemoryCost.SERVICE, Duration.ofMinutes(20)).rating())
+    assertThat(
+            ScrapeMemoryCost.measure(
+                    ScrapeMemoryCost.SERVICE, Duration.ofMinutes(20), Duration.ofMinutes(20))
+                .rating())
         .isEqualTo(Rating.HEALTHY);
   }
 }
