@@ -115,7 +115,8 @@ class CatalogueTest {
       return; // of the reference cluster: NodeLossTest asks recorded samples
     }
     var queries = pack.alone(folder, 3).queries();
-    var answers = RecordedSamples.of(List.of(), Instant.EPOCH).fetch(queries).answers().values();
+    var answers =
+        RecordedSamples.of(List.of(), Instant.EPOCH).complete().fetch(queries).answers().values();
 
     assertThat(answers.stream().anyMatch(Answer.Failed.class::isInstance))
         .isEqualTo(

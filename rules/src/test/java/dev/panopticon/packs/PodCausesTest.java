@@ -37,7 +37,8 @@ class PodCausesTest {
         Files.writeString(
             folder.resolve("cluster.yaml"),
             "panopticon: 1\ncluster: c\ncomponents:\n  it: { %s }\n".formatted(keys));
-    SampleSource source = RecordedSamples.of(SampleText.parse(samples), Instant.EPOCH);
+    // The computed reasons of the packs are left unanswered, so that the test's own are shown.
+    SampleSource source = RecordedSamples.of(SampleText.parse(samples), Instant.EPOCH).complete();
     return RuleFiles.load(file).evaluate(source).withReasons(source).causes().stream()
         .filter(one -> one.id().equals("it"))
         .findFirst()

@@ -88,7 +88,7 @@ final class SeriesSearches {
             one -> "group by (%s) (%s)".formatted(Names.labels(one.labels()), one.series()));
     found.putAll(answers);
     if (isFull) {
-      // Saved samples answer a plain selector, but no more.
+      // Some sources answer a plain selector, but no more.
       Stream<Search> refused =
           answers.keySet().stream()
               .filter(one -> answers.get(one) instanceof Answer.Failed)
