@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * An application rates its own metrics, in simulated time. What was not observed is not healthy.
@@ -43,6 +44,8 @@ class WithoutServerTest {
       SourceClocks.follow(SampleSource.ofExposition("shop", "shop1", this::scrape), () -> now);
   private final StatusTracker tracker = StatusTracker.create();
 
+  private String further = "";
+
   private String scrape() {
     return isReadable
         ? """
@@ -51,7 +54,8 @@ class WithoutServerTest {
           process_start_time_seconds %d
           queue 3
           """
-            .formatted(succeeded, failed, START.getEpochSecond() - 10)
+                .formatted(succeeded, failed, START.getEpochSecond() - 10)
+            + further
         : "<html>";
   }
 
@@ -113,6 +117,103 @@ class WithoutServerTest {
         .filter(one -> one.check().id().equals("check"))
         .findFirst()
         .orElseThrow();
+  }
+
+  @Test
+  void rate_isNotDilutedByFailedScrapes() {
+    Cluster cluster = rules("rate(requests_total{code='500'}[5m])", "value < 5");
+    failuresPerPoll = 150;
+    isReadable = false;
+    var unused = after("3m", cluster);
+    isReadable = true;
+
+    assertThat(check(after("15s", cluster)).rating()).isEqualTo(Rating.UNKNOWN);
+    assertThat(check(after("15s", cluster)).rating()).isEqualTo(Rating.CRITICAL);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"15s", "10m"})
+  void rangeThatBeginsInFailedScrapes_isUnknown(String readableBefore) {
+    Cluster cluster = rules("increase(requests_total{code='500'}[2m])", "value == 0");
+    var unused = after(readableBefore, cluster);
+    isReadable = false;
+    failuresPerPoll = 10;
+    unused = after("3m", cluster);
+    isReadable = true;
+    failuresPerPoll = 0;
+
+    assertThat(check(after("30s", cluster)).rating()).isEqualTo(Rating.UNKNOWN);
+    assertThat(check(after("45s", cluster)).rating()).isEqualTo(Rating.UNKNOWN);
+    assertThat(check(after("1m", cluster)).rating()).isEqualTo(Rating.HEALTHY);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"requests_total{code=\"503\"}", "rejections_total"})
+  void counterThatBeginsWithItsFirstFailures_countsThem(String series) {
+    Cluster cluster = rules("increase(%s[2m])".formatted(series.replace('"', '\'')), "value == 0");
+    assertThat(check(after("5m", cluster)).rating()).isEqualTo(Rating.HEALTHY);
+
+    further = series + " 500\n";
+
+    assertThat(check(after("15s", cluster)).rating()).isEqualTo(Rating.CRITICAL);
+    assertThat(check(after("2m", cluster)).rating()).isEqualTo(Rating.HEALTHY);
+  }
+
+  @Test
+  void metricThatComesBack_isNoNewCounter() {
+    Cluster cluster = rules("increase(rejections_total[2m])", "value == 0");
+    further = "rejections_total 500\n";
+    var unused = after("5m", cluster);
+    further = "";
+    unused = after("10m", cluster);
+    further = "rejections_total 500\n";
+
+    assertThat(check(after("30s", cluster)).rating()).isEqualTo(Rating.HEALTHY);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          2 * sum by (instance) (increase(requests_total[1d])) > 0; value == 0;  CRITICAL
+          max_over_time(queue[1h]);                                 value < 2;   CRITICAL
+          increase(requests_total{code='200'}[1d]) < 9000;          value < 0;   UNKNOWN
+          increase(requests_total{code='200'}[1d]) < bool 9000;     value == 0;  UNKNOWN
+          9000 - increase(requests_total{code='200'}[1h]);          value < 50;  UNKNOWN
+          -1 * increase(requests_total{code='200'}[1h]);            value < -9e4; UNKNOWN
+          increase(requests_total[1d]) / increase(requests_total[1d]); value < 0.1; UNKNOWN
+          avg_over_time(queue[1h]);                                 value < 2;   UNKNOWN
+          predict_linear(queue[1h], 3600);                          value < 2;   UNKNOWN
+          max_over_time(queue[20s:]);                               value < 2;   UNKNOWN
+          """)
+  void failureInAPartOfARange_countsIfMoreTimeCouldOnlyAddToIt(
+      String query, String healthy, Rating rating) {
+    assertThat(check(after("90s", rules(query, healthy))).rating()).isEqualTo(rating);
+  }
+
+  @Test
+  void shareOfTwoQueries_isUnknownInAPartOfItsRange() {
+    Cluster cluster =
+        RuleFiles.parse(
+            "shop.yaml",
+            """
+            panopticon: 1
+            component: shop
+            voters: 1
+            checks:
+              check:
+                queries:
+                  failed: sum by (instance) (increase(requests_total{code="500"}[1d]))
+                  all: sum by (instance) (increase(requests_total[1d]))
+                value: failed / all
+                healthy: value < 0.01
+            """,
+            Map.of());
+    failuresPerPoll = 50;
+
+    assertThat(check(after("90s", cluster)).rating()).isEqualTo(Rating.UNKNOWN);
   }
 
   @Test

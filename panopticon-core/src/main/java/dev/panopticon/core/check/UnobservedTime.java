@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Rates a check whose queries read more time than their source has observed. This happens while a
@@ -70,7 +70,7 @@ final class UnobservedTime {
    * @param evaluate rates the check on other answers
    */
   CheckStatus rate(Function<Snapshot, CheckStatus> evaluate) {
-    CheckStatus status = evaluate.apply(asIfComplete(UnaryOperator.identity()));
+    CheckStatus status = evaluate.apply(asIfComplete(List.of()));
     List<Query> needed = incomplete.stream().filter(query -> !isOptional(query)).toList();
     if (needed.isEmpty() || !status.isAnswered()) {
       return status;
@@ -97,9 +97,10 @@ final class UnobservedTime {
       return !(formula.get().rule() instanceof SteadyRule);
     }
     // A series that a query lacks so far may still come, and no higher number stands for that.
+    // A formula can divide one query by another, so each is also raised alone.
     return needed.stream().noneMatch(query -> samples(query).samples().isEmpty())
-        && evaluate.apply(asIfComplete(one -> Sample.of(one.labels(), MUCH_HIGHER))).rating()
-            == status.rating();
+        && Stream.concat(Stream.of(incomplete), needed.stream().map(List::of))
+            .allMatch(raised -> evaluate.apply(asIfComplete(raised)).rating() == status.rating());
   }
 
   /** Returns whether only the longer windows and the past of a request check read a query. */
@@ -120,15 +121,23 @@ final class UnobservedTime {
         || Window.LONG.names().containsValue(input);
   }
 
-  /** Returns the check's answers without the marks of missing time. Failed targets stay missing. */
-  private Snapshot asIfComplete(UnaryOperator<Sample> change) {
+  /**
+   * Returns the check's answers without the marks of missing time. Failed targets stay missing.
+   *
+   * @param raised the queries whose numbers become much higher
+   */
+  private Snapshot asIfComplete(List<Query> raised) {
     Map<Query, Answer> answers = new HashMap<>(snapshot.answers());
     for (Query query : incomplete) {
       Answer.Samples answer = samples(query);
       answers.put(
           query,
           new Answer.Samples(
-              answer.samples().stream().map(change).toList(),
+              raised.contains(query)
+                  ? answer.samples().stream()
+                      .map(one -> Sample.of(one.labels(), MUCH_HIGHER))
+                      .toList()
+                  : answer.samples(),
               List.of(),
               answer.missing().stream().filter(target -> !target.equals(Labels.none())).toList(),
               answer.lost()));

@@ -77,10 +77,10 @@ final class Functions {
     ofDate("month", LocalDateTime::getMonthValue);
     ofDate("year", LocalDateTime::getYear);
 
-    ofChange("rate", Trends::rate);
-    ofChange("increase", Trends::increase);
+    ofCounter("rate", Trends::rate);
+    ofCounter("increase", Trends::increase);
     ofChange("delta", Trends::delta);
-    ofChange("irate", Trends::instantRate);
+    ofCounter("irate", Trends::instantRate);
     ofChange("idelta", Trends::instantDelta);
     ofChange("deriv", Trends::slope);
     define("predict_linear", Functions::predictLinear);
@@ -161,6 +161,15 @@ final class Functions {
     define(name, call -> ofWindows(call.range(0), 2, function));
   }
 
+  private static void ofCounter(String name, ToDoubleFunction<Window> function) {
+    define(
+        name,
+        call -> {
+          Node.Matrix range = call.range(0);
+          return ofWindows((evaluation, time) -> counters(range.at(evaluation, time)), 2, function);
+        });
+  }
+
   /** Defines a function of all samples in a range. */
   private static void overTime(String name, ToDoubleFunction<Window> function) {
     define(name, call -> ofWindows(call.range(0), 1, function));
@@ -169,6 +178,12 @@ final class Functions {
   /** Defines a function that picks one sample of a range, and so keeps the metric name. */
   private static void oneSample(String name, ToDoubleFunction<Window> choice) {
     define(name, call -> samples(call.range(0), choice));
+  }
+
+  private static List<Window> counters(List<Window> windows) {
+    List<Window> counters = new ArrayList<>(windows);
+    counters.replaceAll(Window::asCounter);
+    return counters;
   }
 
   private static Node.Vector samples(Node.Matrix range, ToDoubleFunction<Window> choice) {

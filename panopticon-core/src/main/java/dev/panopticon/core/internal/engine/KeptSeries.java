@@ -1,14 +1,24 @@
 package dev.panopticon.core.internal.engine;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The scraped series that remembered queries select, each for as long as one of them reads it. */
 final class KeptSeries {
   private final SeriesStore store = new SeriesStore();
   private final Map<LabelSet, Entry> entries = new HashMap<>();
   private Wishes wishes = new Wishes(List.of());
+
+  /** The wishes at the last scrape. */
+  private Wishes scrapedWishes = wishes;
+
+  /** The metrics that each target has ever had. */
+  private final Set<LabelSet> knownMetrics = new HashSet<>();
 
   private static final class Entry {
     private final Series series;
@@ -35,27 +45,69 @@ final class KeptSeries {
     entries.forEach((labels, entry) -> entry.retention = wishes.retention(labels));
   }
 
-  /** Adds a scrape, and marks the series that it lacks as stale. */
-  void add(List<Element> samples, long now) {
+  /**
+   * Adds a scrape, and marks the series that it lacks as stale.
+   *
+   * @param log the scrapes before this one
+   */
+  void add(List<Element> samples, long now, ScrapeLog log) {
+    List<Element> unknown = new ArrayList<>();
+    List<Entry> present = new ArrayList<>();
     for (Element sample : samples) {
       Entry entry = entries.get(sample.labels());
-      if (entry == null) {
-        long retention = wishes.retention(sample.labels());
-        if (retention == Wishes.UNWANTED) {
-          continue;
-        }
-        LabelSet labels = sample.labels().interned();
-        entry = new Entry(store.series(labels, Math.min(sample.sampledAt(), now)), retention);
-        entries.put(labels, entry);
+      if (entry != null) {
+        add(entry.series, sample, now);
+        present.add(entry);
+      } else if (wishes.retention(sample.labels()) != Wishes.UNWANTED) {
+        unknown.add(sample);
       }
-      add(entry.series, sample, now);
-      entry.lastScraped = now;
     }
+    Set<LabelSet> metricsBefore = unknown.isEmpty() ? Set.of() : metricsAt(log.last());
+    for (Element sample : unknown) {
+      LabelSet labels = sample.labels().interned();
+      Series series = store.series(labels, Math.min(sample.sampledAt(), now));
+      if (sample.value() > 0
+          && sample.sampledAt() > log.last()
+          && isNew(labels, metricsBefore, log)) {
+        series.markAbsent(log.last());
+      }
+      add(series, sample, now);
+      present.add(
+          entries.computeIfAbsent(labels, first -> new Entry(series, wishes.retention(labels))));
+    }
+    present.forEach(entry -> entry.lastScraped = now);
     for (Entry entry : entries.values()) {
       if (entry.lastScraped != now) {
         entry.series.markStale(now);
       }
     }
+    if (knownMetrics.size() > ScrapeMemory.MAX_SERIES) {
+      knownMetrics.clear();
+    }
+    unknown.forEach(sample -> knownMetrics.add(metricOfTarget(sample.labels())));
+    scrapedWishes = wishes;
+  }
+
+  /**
+   * Returns whether a series has only just begun, as Micrometer's counter of a status does with the
+   * first such request. A whole metric that comes back was only left out by its exporter.
+   */
+  private boolean isNew(LabelSet series, Set<LabelSet> metricsBefore, ScrapeLog log) {
+    LabelSet metric = metricOfTarget(series);
+    return scrapedWishes.retention(series) != Wishes.UNWANTED
+        && (metricsBefore.contains(metric) || !knownMetrics.contains(metric))
+        && log.hasJustScraped(series);
+  }
+
+  private Set<LabelSet> metricsAt(long scrape) {
+    return entries.entrySet().stream()
+        .filter(one -> one.getValue().lastScraped == scrape)
+        .map(one -> metricOfTarget(one.getKey()))
+        .collect(Collectors.toSet());
+  }
+
+  private static LabelSet metricOfTarget(LabelSet series) {
+    return series.only(List.of(LabelSet.NAME, "job", "instance"));
   }
 
   /** An exporter may repeat its own timestamp, or have a clock that is ahead or behind. */

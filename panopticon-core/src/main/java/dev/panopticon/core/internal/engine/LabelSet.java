@@ -171,6 +171,16 @@ public final class LabelSet {
     return length == pairs.length ? this : new LabelSet(Arrays.copyOf(kept, length));
   }
 
+  /** Returns whether it has all labels of another set, as a series has those of its target. */
+  boolean includes(LabelSet other) {
+    for (int i = 0; i < other.pairs.length; i += 2) {
+      if (!value(other.pairs[i]).equals(other.pairs[i + 1])) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   @Override
   public boolean equals(Object other) {
     return other instanceof LabelSet that && hash == that.hash && Arrays.equals(pairs, that.pairs);

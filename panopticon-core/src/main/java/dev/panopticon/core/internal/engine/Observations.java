@@ -22,8 +22,10 @@ interface Observations {
     return end - Selection.LOOK_BACK_MILLIS;
   }
 
-  /** Returns the start of a range, or a later time if only the rest of it is to count. */
-  default long rangeStart(long start, long end) {
+  /**
+   * Returns the start of a range of a series, or a later time if only the rest of it is to count.
+   */
+  default long rangeStart(LabelSet series, long start, long end) {
     return start;
   }
 

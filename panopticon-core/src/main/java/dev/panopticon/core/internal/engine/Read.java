@@ -19,6 +19,7 @@ import java.util.Set;
  * @param nearest how long before the query's time the newest sample that it reads may be
  * @param farthest how long before the query's time it begins to read, through all subqueries
  * @param function the function whose argument it is, or the empty string
+ * @param onlyAdds whether more samples in its range can only raise the result of the query
  */
 record Read(
     SeriesFilter filter,
@@ -27,7 +28,8 @@ record Read(
     long nearest,
     long farthest,
     boolean isInSubquery,
-    String function) {
+    String function,
+    boolean onlyAdds) {
 
   /** The functions that tell the current pace, which does not depend on the length of a range. */
   private static final Set<String> RATES = Set.of("rate", "irate", "idelta");
@@ -35,7 +37,7 @@ record Read(
   /** Returns the selectors of a query, in no particular order. The query must be valid. */
   static List<Read> all(PromqlExpression query) {
     List<Read> reads = new ArrayList<>();
-    Deque<Place> open = new ArrayDeque<>(List.of(new Place(query, 0, 0, false, "")));
+    Deque<Place> open = new ArrayDeque<>(List.of(new Place(query, 0, 0, false, "", true)));
     while (!open.isEmpty()) {
       Place place = open.pop();
       Selection selection = Selection.of(place.part().bare());
@@ -53,12 +55,16 @@ record Read(
                 nearest,
                 farthest,
                 place.isInSubquery(),
-                place.function()));
+                place.function(),
+                place.onlyAdds()));
       } else {
         boolean isInSubquery = place.isInSubquery() || range > 0;
         String function = part instanceof Call call ? call.name() : "";
-        for (PromqlExpression operand : part.operands()) {
-          open.push(new Place(operand, nearest, farthest, isInSubquery, function));
+        for (int i = 0; i < part.operands().size(); i++) {
+          boolean onlyAdds = place.onlyAdds() && Growth.follows(part, i);
+          open.push(
+              new Place(
+                  part.operands().get(i), nearest, farthest, isInSubquery, function, onlyAdds));
         }
       }
     }
@@ -67,7 +73,12 @@ record Read(
 
   /** A part of a query, with what the parts around it add. */
   private record Place(
-      PromqlExpression part, long nearest, long farthest, boolean isInSubquery, String function) {}
+      PromqlExpression part,
+      long nearest,
+      long farthest,
+      boolean isInSubquery,
+      String function,
+      boolean onlyAdds) {}
 
   /** Returns for how long the samples of its series must be kept. */
   long retention() {

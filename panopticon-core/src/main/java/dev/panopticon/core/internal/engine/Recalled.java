@@ -18,7 +18,7 @@ public record Recalled(
     WHOLE,
     /** A part of each range. What the result shows did happen, but there may have been more. */
     PART,
-    /** Nothing of some range or offset in the past. The result may be wrong in any direction. */
+    /** So little that the result may be wrong in any direction. */
     WITHOUT_PAST
   }
 

@@ -107,17 +107,19 @@ final class RememberedQuery implements Observations {
 
   /** A short range starts at its first scrape, or else a rate would count the rest as idle time. */
   @Override
-  public long rangeStart(long start, long end) {
-    if (end - start > Selection.LOOK_BACK_MILLIS) {
+  public long rangeStart(LabelSet series, long start, long end) {
+    Window scrapes = end - start > Selection.LOOK_BACK_MILLIS ? null : scrapes(start, end);
+    if (scrapes == null) {
       return start;
     }
-    Window scrapes = scrapes(start, end);
-    return scrapes == null
-            || (firstScrape <= start
-                && log.unbrokenSince() <= start
-                && ScrapeLog.reachesStart(scrapes))
+    long first =
+        log.firstAnswered(
+            scrapes, target -> series.includes(target) && !ABOUT_TARGETS.contains(series.metric()));
+    return firstScrape <= start
+            && log.unbrokenSince() <= start
+            && ScrapeLog.reachesStart(scrapes, first)
         ? start
-        : scrapes.time(0) - 1;
+        : first - 1;
   }
 
   private @Nullable Window scrapes(long start, long end) {
@@ -132,6 +134,11 @@ final class RememberedQuery implements Observations {
   Recalled recall(SeriesStore store, long horizon, List<LabelSet> failed, BooleanSupplier isLate) {
     if (!isAnswerable) {
       return Recalled.refused(Result.Kind.UNSUPPORTED, "@ and negative offsets need a Prometheus");
+    }
+    if (keptByPart.keySet().stream().anyMatch(one -> Selection.step(one) > Selection.length(one))) {
+      return Recalled.refused(
+          Result.Kind.UNSUPPORTED,
+          "a subquery is shorter than its step, and so is mostly empty: write a step, as in [30s:10s]");
     }
     if (firstScrape >= log.last()
         || reads.stream().anyMatch(one -> hasTooFewScrapes(one, horizon))) {
@@ -202,13 +209,15 @@ final class RememberedQuery implements Observations {
       if (scrapes == null || scrapes.size() < 2) {
         return Coverage.WITHOUT_PAST;
       }
-      isWhole &= ScrapeLog.reachesStart(scrapes);
+      isWhole &=
+          ScrapeLog.reachesStart(
+              scrapes, log.firstAnswered(scrapes, target -> needs(read, target)));
     }
     if (isWhole) {
       return Coverage.WHOLE;
     }
-    // An absence in a part of a range is not something that happened.
-    return since >= now - read.nearest() || read.function().equals("absent_over_time")
+
+    return since >= now - read.nearest() || !read.onlyAdds()
         ? Coverage.WITHOUT_PAST
         : Coverage.PART;
   }
@@ -232,7 +241,7 @@ final class RememberedQuery implements Observations {
     }
     long known = since + reach;
     return known <= log.last()
-        ? "the query reads the last %s, and is known when a pause in the polls has left its range"
+        ? "the query reads the last %s, and is known when a pause in the scrapes has left its range"
             .formatted(length)
         : "the query reads the last %s, which will have been scraped by %s"
             .formatted(length, Instant.ofEpochMilli(known + 999).truncatedTo(ChronoUnit.SECONDS));

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** When a source has scraped, and so which times it has observed. */
@@ -15,6 +17,9 @@ final class ScrapeLog {
 
   /** The time of the last successful scrape of each target, and of the one before it. */
   private Map<LabelSet, Successes> targets = new HashMap<>();
+
+  /** The failed scrapes of each target that has had any. */
+  private final Map<LabelSet, Series> failures = new HashMap<>();
 
   private long last = Long.MIN_VALUE;
   private long interval;
@@ -38,9 +43,13 @@ final class ScrapeLog {
         (target, isScraped) -> {
           Successes known =
               targets.getOrDefault(target, new Successes(Long.MIN_VALUE, Long.MIN_VALUE));
+          if (!isScraped) {
+            failures.computeIfAbsent(target, Series::new).add(now, 1);
+          }
           next.put(target, isScraped ? new Successes(now, known.last()) : known);
         });
     targets = next;
+    failures.keySet().retainAll(next.keySet());
   }
 
   /** Returns the time of the last scrape, or {@link Long#MIN_VALUE}. */
@@ -63,12 +72,43 @@ final class ScrapeLog {
     return times.window(start, end);
   }
 
-  /** Returns whether the scrapes of a range begin about as soon after its start as is usual. */
-  static boolean reachesStart(Window scrapes) {
-    long unobserved = scrapes.time(0) - scrapes.start();
-    long observed = scrapes.time(scrapes.size() - 1) - scrapes.time(0);
+  /**
+   * Returns the first of some scrapes from which on a target answered, for the target that came
+   * last. A target that has not answered since is left out, because it is missing from the answer
+   * anyway.
+   */
+  long firstAnswered(Window scrapes, Predicate<LabelSet> isWanted) {
+    long first = scrapes.time(0);
+    for (Series ofTarget : failures.values()) {
+      Window failed = ofTarget.window(scrapes.start(), last);
+      if (failed != null && failed.time(0) == scrapes.time(0) && isWanted.test(ofTarget.labels())) {
+        Window all = Objects.requireNonNull(between(scrapes.start(), last));
+        int count = 0;
+        while (count < failed.size() && failed.time(count) == all.time(count)) {
+          count++;
+        }
+        first = count < all.size() ? Math.max(first, all.time(count)) : first;
+      }
+    }
+    return first;
+  }
+
+  /**
+   * Returns whether a range was observed about as soon after its start as is usual.
+   *
+   * @param first the first of its scrapes that counts
+   */
+  static boolean reachesStart(Window scrapes, long first) {
+    long unobserved = first - scrapes.start();
+    long polled = scrapes.time(scrapes.size() - 1) - scrapes.time(0);
     return unobserved <= (scrapes.end() - scrapes.start()) / 10
-        || (scrapes.size() > 1 && unobserved <= 2 * observed / (scrapes.size() - 1));
+        || (scrapes.size() > 1 && unobserved <= 2 * polled / (scrapes.size() - 1));
+  }
+
+  /** Returns whether the target of a series answered the last scrape. */
+  boolean hasJustScraped(LabelSet series) {
+    return targets.entrySet().stream()
+        .anyMatch(target -> target.getValue().last() == last && series.includes(target.getKey()));
   }
 
   /** Returns the targets that were just scraped, but not twice after a time. */
@@ -86,6 +126,8 @@ final class ScrapeLog {
   /** Forgets the scrapes before a time, and counts the others. */
   int trim(long cutoff) {
     times.dropBefore(cutoff);
-    return times.size();
+    failures.values().forEach(failed -> failed.dropBefore(cutoff));
+    failures.values().removeIf(failed -> failed.size() == 0);
+    return times.size() + failures.values().stream().mapToInt(Series::size).sum();
   }
 }

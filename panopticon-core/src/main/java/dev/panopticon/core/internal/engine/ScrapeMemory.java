@@ -167,8 +167,8 @@ public final class ScrapeMemory {
         // reset.
         if (isToBeStored && !known.isEmpty() && version == versionAtStart && now > log.last()) {
           version++;
+          series.add(samples, now, log);
           log.add(now, areScraped);
-          series.add(samples, now);
           known.forEach(query -> query.advance(series.store()));
           trim(now);
         }

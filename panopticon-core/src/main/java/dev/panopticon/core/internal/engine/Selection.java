@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /**
  * A selector, a range or a subquery, with its {@code offset} and {@code @}.
@@ -101,8 +102,11 @@ record Selection(PromqlExpression operand, long offset, Optional<Modifier> at) {
   private Node.Matrix range(SeriesFilter filter, long length) {
     return (evaluation, time) -> {
       long end = end(evaluation, time);
-      long start = evaluation.observations().rangeStart(end - length, end);
-      return windows(evaluation, evaluation.select(filter, end), start, end);
+      return windows(
+          evaluation,
+          evaluation.select(filter, end),
+          series -> evaluation.observations().rangeStart(series, end - length, end),
+          end);
     };
   }
 
@@ -123,7 +127,7 @@ record Selection(PromqlExpression operand, long offset, Optional<Modifier> at) {
       long end = end(evaluation, time);
       KeptSubquery kept = evaluation.observations().kept(range);
       if (kept != null) {
-        return windows(evaluation, kept.results(end - length, end), end - length, end);
+        return windows(evaluation, kept.results(end - length, end), any -> end - length, end);
       }
       long first = Math.floorDiv(end - length, step) + 1;
       long last = Math.floorDiv(end, step);
@@ -136,15 +140,18 @@ record Selection(PromqlExpression operand, long offset, Optional<Modifier> at) {
           results.computeIfAbsent(element.labels(), Series::new).add(i * step, element.value());
         }
       }
-      return windows(evaluation, results.values(), end - length, end);
+      return windows(evaluation, results.values(), any -> end - length, end);
     };
   }
 
   private static List<Window> windows(
-      Evaluation evaluation, Collection<Series> selected, long start, long end) {
+      Evaluation evaluation,
+      Collection<Series> selected,
+      ToLongFunction<LabelSet> start,
+      long end) {
     List<Window> windows = new ArrayList<>(selected.size());
     for (Series series : selected) {
-      Window window = series.window(start, end);
+      Window window = series.window(start.applyAsLong(series.labels()), end);
       if (window != null) {
         evaluation.countSamples(window.size());
         windows.add(window);

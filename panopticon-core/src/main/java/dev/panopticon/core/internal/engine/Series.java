@@ -22,6 +22,9 @@ final class Series {
   /** The time of the last sample that is lower than the one before it. */
   private long lastFall = Long.MIN_VALUE;
 
+  /** A time before its first sample at which it is known not to have existed. */
+  private long absentAt = Long.MIN_VALUE;
+
   Series(LabelSet labels) {
     this.labels = labels;
   }
@@ -51,6 +54,10 @@ final class Series {
   }
 
   /** Moves the samples to the start of arrays that have room for some more. */
+  void markAbsent(long time) {
+    absentAt = time;
+  }
+
   private void resize() {
     int size = end - first;
     int capacity = capacity(size);
@@ -113,7 +120,8 @@ final class Series {
     int to = indexAfter(times, from, end, until);
     return from == to
         ? null
-        : new Window(labels, after, until, times, values, from, to, lastFall > times[from]);
+        : new Window(
+            labels, after, until, times, values, from, to, lastFall > times[from], absentAt);
   }
 
   /** Returns the first index in {@code [from, to]} that has no time up to the given one. */

@@ -10,6 +10,7 @@ final class Window implements Values {
   private final int from;
   private final int size;
   private final boolean mayFall;
+  private final long absentAt;
 
   Window(
       LabelSet labels,
@@ -19,7 +20,9 @@ final class Window implements Values {
       double[] values,
       int from,
       int to,
-      boolean mayFall) {
+      boolean mayFall,
+      long absentAt) {
+    this.absentAt = absentAt;
     this.mayFall = mayFall;
     this.labels = labels;
     this.start = start;
@@ -28,6 +31,20 @@ final class Window implements Values {
     this.values = values;
     this.from = from;
     this.size = to - from;
+  }
+
+  /** Returns the samples of a counter, which was 0 if it is known to have begun in this range. */
+  Window asCounter() {
+    if (absentAt <= start) {
+      return this;
+    }
+    long[] allTimes = new long[size + 1];
+    double[] allValues = new double[size + 1];
+    allTimes[0] = absentAt;
+    System.arraycopy(times, from, allTimes, 1, size);
+    System.arraycopy(values, from, allValues, 1, size);
+    return new Window(
+        labels, start, end, allTimes, allValues, 0, size + 1, mayFall, Long.MIN_VALUE);
   }
 
   LabelSet labels() {

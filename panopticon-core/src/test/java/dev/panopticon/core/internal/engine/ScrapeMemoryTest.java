@@ -71,8 +71,9 @@ class ScrapeMemoryTest {
       List<Element> samples = new ArrayList<>();
       for (int i = 0; i < counts.length; i++) {
         LabelSet labels = HITS.with("i", "" + i);
-        exist[i] ^= random.nextInt(exist[i] ? 90 : 30) == 0;
+        // A counter begins at 0, because only the memory knows that it did not exist before.
         counts[i] = exist[i] ? counts[i] + random.nextInt(5) : 0;
+        exist[i] ^= random.nextInt(exist[i] ? 90 : 30) == 0;
         if (exist[i]) {
           samples.add(new Element(labels, counts[i], time));
           model.add(labels, time, counts[i]);
@@ -198,7 +199,7 @@ class ScrapeMemoryTest {
               "changes(hits{i='0'}[1h])");
     }
 
-    assertThat(last.get(longRange).coverage()).isEqualTo(Coverage.PART);
+    assertThat(last.get(longRange).coverage()).isEqualTo(Coverage.WITHOUT_PAST);
     assertThat(last.get(longRange).warnings().get(0)).contains("at most", "1200000 samples");
     assertThat(last.get("changes(hits{i='0'}[1h])").coverage()).isEqualTo(Coverage.WHOLE);
   }
