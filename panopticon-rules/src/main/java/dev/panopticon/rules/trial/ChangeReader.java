@@ -29,6 +29,7 @@ import dev.panopticon.rules.problem.Notes;
 import dev.panopticon.rules.problem.Problems;
 import dev.panopticon.rules.problem.Replacement;
 import dev.panopticon.rules.problem.Suggestion;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,6 +48,9 @@ import java.util.stream.Stream;
  * sample is a problem.
  */
 final class ChangeReader {
+  static final String TRAFFIC_WITH_SERIES =
+      "use either 'traffic' or 'series', not both: write the counters of the requests as series";
+
   private static final int MAX_LISTED = 5;
   private static final Pattern PATH = Pattern.compile("[\\w.-]+/[\\w./-]+");
 
@@ -138,6 +142,22 @@ final class ChangeReader {
 
   /** Returns the samples after all changes that these keys make. */
   TestSamples change(MappingReader test) {
+    return change(test, TestSeries.START);
+  }
+
+  /** Returns the samples after all changes of a step. Series keep their earlier values. */
+  TestSamples changeInStep(MappingReader step) {
+    return change(step, changed.at());
+  }
+
+  private TestSamples change(MappingReader test, Instant from) {
+    if (changed.series().isPresent()) {
+      changeSeries(test, from);
+      test.map("answer").ifPresent(map -> queries(map, this::answer));
+      without(test.scalars("without"));
+      test.map("fail").ifPresent(map -> queries(map, this::fail));
+      return changed;
+    }
     test.map("answer").ifPresent(map -> queries(map, this::answer));
     without(test.scalars("without"));
     test.scalars("remove")
@@ -146,6 +166,18 @@ final class ChangeReader {
     test.map("set").ifPresent(map -> map.forEach(this::set));
     test.map("fail").ifPresent(map -> queries(map, this::fail));
     return traffic(test.section("traffic").stream().toList());
+  }
+
+  private void changeSeries(MappingReader test, Instant from) {
+    if (test.has("traffic")) {
+      test.report(Code.CONFLICT, "traffic", TRAFFIC_WITH_SERIES);
+    }
+    TestSeries before = changed.series().orElseThrow();
+    TestSeries after = new SeriesChangeReader(rules, before, from, problems).change(test);
+    if (after != before) {
+      changed = changed.with(after);
+      scenario = changed.scenario(cluster);
+    }
   }
 
   /** Returns the samples with further traffic. It is spread over the instances that are up. */
@@ -260,7 +292,7 @@ final class ChangeReader {
   }
 
   private void set(Entry change) {
-    OptionalDouble value = value(change.value());
+    OptionalDouble value = value(change.value(), problems);
     String hint =
         newSeries(change.name()).filter(this::isQueried).isPresent()
             ? "; use 'add' for a new series"
@@ -272,16 +304,13 @@ final class ChangeReader {
   }
 
   private void add(Entry change) {
-    OptionalDouble value = value(change.value());
+    OptionalDouble value = value(change.value(), problems);
     String text = change.name();
-    Optional<Labels> series = newSeries(text);
+    Optional<Labels> series = newSeries(change.key(), problems);
     if (series.isEmpty()) {
-      problems.add(
-          Code.TEST_SAMPLES,
-          change.key().place(),
-          "not a series: '%s'; write one like up{job=\"web\",instance=\"node4:9100\"}"
-              .formatted(text));
-    } else if (series().contains(series.get())) {
+      return;
+    }
+    if (series().contains(series.get())) {
       problems.add(
           Code.TEST_SERIES,
           change.key().place(),
@@ -293,6 +322,19 @@ final class ChangeReader {
       changed = changed.with(sample);
       scenario = WhatIf.with(sample).applyTo(scenario);
     }
+  }
+
+  /** Parses a series, and reports anything else. */
+  static Optional<Labels> newSeries(Scalar key, Problems problems) {
+    Optional<Labels> series = newSeries(key.text());
+    if (series.isEmpty()) {
+      problems.add(
+          Code.TEST_SAMPLES,
+          key.place(),
+          "not a series: '%s'; write one like up{job=\"web\",instance=\"node4:9100\"}"
+              .formatted(key.text()));
+    }
+    return series;
   }
 
   /** Parses a series such as {@code up{job="web"}}. */
@@ -308,7 +350,7 @@ final class ChangeReader {
     }
   }
 
-  private OptionalDouble value(Node node) {
+  static OptionalDouble value(Node node, Problems problems) {
     OptionalDouble value =
         node instanceof Scalar text ? number(text.text().strip()) : OptionalDouble.empty();
     if (value.isEmpty()) {
@@ -333,7 +375,7 @@ final class ChangeReader {
   }
 
   private Optional<Selector> select(Scalar key, String hint) {
-    Optional<Selector> selector = selector(key);
+    Optional<Selector> selector = selector(key, problems);
     if (selector.isEmpty() || series().stream().anyMatch(selector.get()::matches)) {
       return selector;
     }
@@ -363,7 +405,7 @@ final class ChangeReader {
             .formatted(key.text(), instead(key.text())));
   }
 
-  private Optional<Selector> selector(Scalar key) {
+  static Optional<Selector> selector(Scalar key, Problems problems) {
     try {
       return Optional.of(Selector.parse(key.text()));
     } catch (IllegalArgumentException notPlain) {
@@ -375,7 +417,7 @@ final class ChangeReader {
     }
   }
 
-  private static String metric(String selector) {
+  static String metric(String selector) {
     return selector.replaceFirst("\\{.*", "").strip();
   }
 

@@ -2,12 +2,12 @@ package dev.panopticon.rules.trial;
 
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
-import dev.panopticon.core.sample.RecordedSamples;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.core.sample.SampleTextException;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.internal.loader.LoadedCluster.WrittenQuery;
+import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
@@ -27,17 +27,17 @@ import java.util.Set;
  * @param used collects the texts of the queries whose answers were used
  */
 record MemberSource(
-    RecordedSamples recorded,
-    List<Node> answers,
-    Map<String, WrittenQuery> written,
-    Set<String> used)
+    SampleSource samples, List<Node> answers, Map<String, WrittenQuery> written, Set<String> used)
     implements SampleSource {
   @Override
   public Snapshot fetch(Collection<Query> queries) {
-    Snapshot snapshot = recorded.fetch(queries);
+    Snapshot snapshot = samples.fetch(queries);
     Map<Query, Answer> all = new LinkedHashMap<>(snapshot.answers());
     all.replaceAll(
-        (query, answer) -> answer instanceof Answer.Failed ? given(query).orElse(answer) : answer);
+        (query, answer) ->
+            answer instanceof Answer.Failed || Queries.plain(query).isEmpty()
+                ? given(query).orElse(answer)
+                : answer);
     return snapshot.with(all);
   }
 

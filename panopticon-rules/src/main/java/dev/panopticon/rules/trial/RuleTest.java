@@ -226,7 +226,7 @@ public final class RuleTest {
    *
    * <p>A test can edit its samples, for example remove a host with {@code without}. The queries see
    * the edited samples. If the test covers several points in time ({@code steps}), they see the
-   * samples of the first.
+   * samples of the first. A test without steps has its {@code series} queried at their end.
    *
    * <p>If the cluster has families, the result also has the answers that discover their members,
    * and those for the checks of the members.
@@ -257,6 +257,11 @@ public final class RuleTest {
   boolean notices(Cluster others, List<Snapshot> snapshots) {
     Problems found = new Problems();
     return !run(others, snapshots, path -> false, found).isEmpty() || found.hasErrors();
+  }
+
+  /** Returns whether its queries run on series. */
+  boolean hasSeries() {
+    return setup.given().series().isPresent();
   }
 
   Setup setup() {
@@ -320,7 +325,10 @@ public final class RuleTest {
       Step step = steps.get(i);
       ExpectationChecker checker =
           new ExpectationChecker(statuses.get(i), given, step.name(), found);
-      mismatches.addAll(checker.mismatches(step.expectation(), isSkipped));
+      for (Mismatch mismatch : checker.mismatches(step.expectation(), isSkipped)) {
+        mismatches.add(
+            hasSeries() ? QueryResults.addTo(mismatch, cluster, snapshots.get(i)) : mismatch);
+      }
     }
     return mismatches;
   }

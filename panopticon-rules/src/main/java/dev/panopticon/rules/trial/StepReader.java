@@ -73,8 +73,15 @@ final class StepReader {
     if (steps.isEmpty() && !offset.get().isZero()) {
       steps.add(new Step("", start, Expectation.nothing()));
     }
+    samples.series().ifPresent(series -> addScrapesUntil(offset.get(), series.interval()));
     addRoundsUntil(offset.get());
-    if (steps.size() >= MAX_ROUNDS && !samples.traffic().statements().isEmpty()) {
+    if (steps.size() >= MAX_ROUNDS && samples.series().isPresent()) {
+      problems.add(
+          Code.LIMIT,
+          at.get().place(),
+          "a test with 'series' must have fewer than %d rounds: use a longer 'interval'"
+              .formatted(MAX_ROUNDS));
+    } else if (steps.size() >= MAX_ROUNDS && !samples.traffic().statements().isEmpty()) {
       problems.add(
           Code.LIMIT,
           at.get().place(),
@@ -82,12 +89,21 @@ final class StepReader {
     }
     latestOffset = offset.get();
     samples = samples.at(start.at().plus(latestOffset));
-    samples = new ChangeReader(rules, samples, problems).change(step);
+    samples = new ChangeReader(rules, samples, problems).changeInStep(step);
     steps.add(
         new Step(
             "at " + at.get().text().strip(),
             samples,
             new ExpectationReader(rules.cluster(), problems).read(step)));
+  }
+
+  /** Series change between the steps, and hold times count from the scrape that shows it. */
+  private void addScrapesUntil(Duration end, Duration interval) {
+    Duration round = interval.multipliedBy(latestOffset.dividedBy(interval) + 1);
+    while (round.compareTo(end) < 0 && steps.size() < MAX_ROUNDS) {
+      steps.add(new Step("", samples.at(start.at().plus(round)), Expectation.nothing()));
+      round = round.plus(interval);
+    }
   }
 
   /** Windows drain between the steps of a test with traffic, so a watch must see those rounds. */

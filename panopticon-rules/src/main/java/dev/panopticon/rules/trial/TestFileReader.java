@@ -88,7 +88,11 @@ final class TestFileReader {
             hasSamples(keys),
             given(keys, problems),
             keys.map("answer"),
-            keys.section("traffic").stream().toList());
+            keys.section("traffic").stream().toList(),
+            new SeriesReader(keys, problems));
+    if (keys.has(SeriesReader.SERIES) && keys.has("traffic")) {
+      keys.report(Code.CONFLICT, "traffic", ChangeReader.TRAFFIC_WITH_SERIES);
+    }
     Optional<RulesUnderTest> rules = clusterFile.map(rooted::shareRootWith).map(rulesOf);
     if (rules.isEmpty() || !canBeLoaded(rules.get())) {
       return List.of();
@@ -245,11 +249,15 @@ final class TestFileReader {
       boolean isDeclared,
       Optional<TestSamples> samples,
       Optional<Mapping> answers,
-      List<Entry> traffic) {
-    /** Returns the samples. A test with traffic, or in a file with answers, needs none. */
+      List<Entry> traffic,
+      SeriesReader series) {
+    /**
+     * Returns the samples. A test with traffic or series, or in a file with answers, needs none.
+     */
     Optional<TestSamples> orNone(MappingReader test) {
       boolean needsNone =
           answers.isPresent()
+              || series.hasSeries(test)
               || !traffic.isEmpty()
               || test.has("traffic")
               || hasTrafficInSteps(test);
@@ -265,7 +273,7 @@ final class TestFileReader {
     }
   }
 
-  private static boolean hasSamples(MappingReader keys) {
+  static boolean hasSamples(MappingReader keys) {
     return keys.has("given") || keys.has("samples");
   }
 
@@ -301,11 +309,16 @@ final class TestFileReader {
           "the test has no samples: name a file or folder with 'given', or write them with 'samples'");
     }
     TestSamples before = given.orElse(TestSamples.of(List.of()));
+    Optional<TestSeries> series = shared.series().read(keys, before.recorded().samples(), found);
+    if (series.isPresent()) {
+      before =
+          before.with(series.get()).at(keys.has("steps") ? TestSeries.START : series.get().end());
+    }
     List<Node> answers =
         Stream.concat(keys.node("answer").stream(), shared.answers().stream()).toList();
     RulesUnderTest rules =
         files.discoveredIn(
-            new MemberSource(before.recorded(), answers, files.written(), ofDiscovery));
+            new MemberSource(before.source(), answers, files.written(), ofDiscovery));
     Optional<Cluster> cluster = rules.load(parameters, found);
     List<Step> steps = List.of();
     Map<String, Rating> assumed = Map.of();
@@ -317,7 +330,7 @@ final class TestFileReader {
       if (shared.answers().isPresent()) {
         before = new ChangeReader(asking, before, problems).answerShared(shared.answers().get());
       }
-      if (!shared.traffic().isEmpty()) {
+      if (!shared.traffic().isEmpty() && series.isEmpty()) {
         before =
             new ChangeReader(asking, before, problems)
                 .traffic(shared.traffic().stream().filter(entry -> has(asking, entry)).toList());

@@ -10,6 +10,7 @@ import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.RecordedSamples;
 import dev.panopticon.core.sample.Sample;
+import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.internal.promql.Answers;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
@@ -25,6 +27,7 @@ import java.util.function.UnaryOperator;
  * The samples of a test, with the changes that it makes to the answers.
  *
  * @param added the series that it adds
+ * @param series what its queries run on, if it states series. They include the recorded samples
  * @param fetched the answers before any change, by the cluster that asks; all tests of the same
  *     samples share them
  */
@@ -34,6 +37,7 @@ record TestSamples(
     List<Change> changes,
     List<Labels> added,
     Traffic traffic,
+    Optional<TestSeries> series,
     Map<Cluster, Snapshot> fetched) {
   TestSamples {
     changes = List.copyOf(changes);
@@ -51,35 +55,58 @@ record TestSamples(
         List.of(),
         List.of(),
         Traffic.none(),
+        Optional.empty(),
         new ConcurrentHashMap<>());
   }
 
   /** Returns whether a sample has a label with this value, with or without a port. */
   boolean hasHost(String name) {
-    return recorded.samples().stream()
-        .flatMap(sample -> sample.labels().asMap().values().stream())
+    return series
+        .map(all -> all.labels().stream())
+        .orElseGet(() -> recorded.samples().stream().map(Sample::labels))
+        .flatMap(labels -> labels.asMap().values().stream())
         .anyMatch(value -> Voters.host(value).equals(name));
   }
 
   TestSamples at(Instant instant) {
-    return new TestSamples(instant, recorded, changes, added, traffic, fetched);
+    return new TestSamples(
+        instant,
+        recorded,
+        changes,
+        added,
+        traffic,
+        series,
+        series.isEmpty() ? fetched : new ConcurrentHashMap<>());
+  }
+
+  TestSamples with(TestSeries other) {
+    return new TestSamples(
+        at, recorded, changes, added, traffic, Optional.of(other), new ConcurrentHashMap<>());
+  }
+
+  /** Returns the source in which members are discovered. It sees series at their end. */
+  SampleSource source() {
+    return series
+        .<SampleSource>map(all -> queries -> all.fetch(queries, all.end()))
+        .orElse(recorded);
   }
 
   TestSamples with(Change change) {
     List<Change> more = new ArrayList<>(changes);
     more.add(change);
-    return new TestSamples(at, recorded, more, added, traffic, fetched);
+    return new TestSamples(at, recorded, more, added, traffic, series, fetched);
   }
 
   /** Returns these samples with one more. */
   TestSamples with(Sample sample) {
     List<Labels> more = new ArrayList<>(added);
     more.add(sample.labels());
-    return new TestSamples(at, recorded, changes, more, traffic, fetched).with(WhatIf.with(sample));
+    return new TestSamples(at, recorded, changes, more, traffic, series, fetched)
+        .with(WhatIf.with(sample));
   }
 
   TestSamples with(Traffic other) {
-    return new TestSamples(at, recorded, changes, added, other, fetched);
+    return new TestSamples(at, recorded, changes, added, other, series, fetched);
   }
 
   /** Returns the queries that samples and answers can be given for. */
@@ -91,7 +118,12 @@ record TestSamples(
 
   /** Returns the snapshot of a cluster before any change. */
   Snapshot unchanged(Cluster cluster) {
-    return fetched.computeIfAbsent(cluster, first -> recorded.fetch(queries(cluster)));
+    return fetched.computeIfAbsent(
+        cluster,
+        first ->
+            series.isPresent()
+                ? series.get().fetch(cluster.queries(), at)
+                : recorded.fetch(queries(cluster)));
   }
 
   /** Returns the snapshot of a cluster after all changes, without the answers of its traffic. */
@@ -111,10 +143,13 @@ record TestSamples(
   private Answer aged(Query query, Answer answer, Instant given) {
     Duration passed = Duration.between(given, at);
     UnaryOperator<Sample> later = sample -> sample.at(sample.time().orElse(given).plus(passed));
-    return query.isTimed() ? Answers.edited(answer, all -> all.map(later)) : answer;
+    return query.isTimed() && series.isEmpty()
+        ? Answers.edited(answer, all -> all.map(later))
+        : answer;
   }
 
   Snapshot snapshot(Cluster cluster) {
-    return traffic.answer(cluster, scenario(cluster).snapshot());
+    Snapshot changed = scenario(cluster).snapshot();
+    return series.isPresent() ? changed : traffic.answer(cluster, changed);
   }
 }

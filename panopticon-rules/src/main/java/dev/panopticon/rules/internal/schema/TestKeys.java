@@ -81,8 +81,18 @@ final class TestKeys {
             "given",
             Notation.TEXT,
             "A file or folder of samples, relative to this file. Samples that are given in a "
-                + "test replace those given for the whole file."),
-        Key.optional("samples", Notation.TEXT, "Inline samples in the Prometheus text format."));
+                + "test replace the samples and series of the whole file."),
+        Key.optional("samples", Notation.TEXT, "Inline samples in the Prometheus text format."),
+        Key.optional(
+            "series",
+            Named.of(Notation.ANY_NAME, Notation.TEXT),
+            "Series with their values in the notation of promtool, such as `0+10x30`. The "
+                + "queries then run on them, and on the samples, which keep their values. In a "
+                + "test, a key that selects series or samples of the file gives them new values."),
+        Key.optional(
+            "interval",
+            Notation.DURATION,
+            "The time between two values of a series. It is `1m` unless the file or the test sets it."));
   }
 
   private static List<Key> changes() {

@@ -1,0 +1,160 @@
+package dev.panopticon.rules.trial;
+
+import dev.panopticon.core.internal.engine.CompiledQuery;
+import dev.panopticon.core.internal.engine.Element;
+import dev.panopticon.core.internal.engine.LabelSet;
+import dev.panopticon.core.internal.engine.Result;
+import dev.panopticon.core.internal.engine.SeriesNotation;
+import dev.panopticon.core.internal.engine.SeriesNotation.Point;
+import dev.panopticon.core.internal.engine.SeriesStore;
+import dev.panopticon.core.internal.promql.QueryFacts;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.Sample;
+import dev.panopticon.core.sample.Snapshot;
+import java.lang.ref.SoftReference;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The series of a test, on which its queries run. As in promtool, they start at the epoch.
+ * Immutable and thread-safe.
+ */
+final class TestSeries {
+  static final Instant START = Instant.EPOCH;
+
+  private final Duration interval;
+  private final Map<Labels, List<Point>> written;
+
+  /** The number of scrapes that the test lasts. */
+  private final int length;
+
+  private final List<Edit> edits;
+
+  /** Many tests share the series of their file, but each needs a store of its own. */
+  private SoftReference<@Nullable SeriesStore> store = new SoftReference<>(null);
+
+  /** Some series have the same point from one scrape to the end of the test. */
+  private record Edit(Set<Labels> series, int from, Point point) {}
+
+  TestSeries(Duration interval, Map<Labels, List<Point>> written, int length) {
+    this(interval, written, length, List.of());
+  }
+
+  private TestSeries(
+      Duration interval, Map<Labels, List<Point>> written, int length, List<Edit> edits) {
+    this.interval = interval;
+    this.written = written;
+    this.length = length;
+    this.edits = edits;
+  }
+
+  Duration interval() {
+    return interval;
+  }
+
+  /** Returns the time of the last scrape. */
+  Instant end() {
+    return START.plus(interval.multipliedBy(length - 1L));
+  }
+
+  Collection<Labels> labels() {
+    return written.keySet();
+  }
+
+  boolean isScrapedAt(Instant time) {
+    return time.toEpochMilli() % interval.toMillis() == 0;
+  }
+
+  /** Returns whether a series has a value at the time of a scrape. */
+  boolean hasValue(Labels series, Instant time) {
+    List<Point> points = points(series);
+    return scrape(time) < points.size() && points.get(scrape(time)) instanceof Point.Value;
+  }
+
+  private int scrape(Instant time) {
+    return (int) Math.min(length, time.toEpochMilli() / interval.toMillis());
+  }
+
+  /** Returns these series with one more, which has no values yet. */
+  TestSeries with(Labels series) {
+    Map<Labels, List<Point>> more = new LinkedHashMap<>(written);
+    more.putIfAbsent(series, List.of());
+    return new TestSeries(interval, more, length, edits);
+  }
+
+  /** Returns these series with the same point in some of them, from the time of a scrape on. */
+  TestSeries with(Predicate<Labels> series, Instant from, Point point) {
+    Edit edit =
+        new Edit(
+            written.keySet().stream().filter(series).collect(Collectors.toSet()),
+            scrape(from),
+            point);
+    return new TestSeries(
+        interval, written, length, Stream.concat(edits.stream(), Stream.of(edit)).toList());
+  }
+
+  /** Runs queries at a point in time. */
+  Snapshot fetch(Collection<Query> queries, Instant at) {
+    SeriesStore series = store();
+    Map<Query, Answer> answers = new LinkedHashMap<>();
+    for (Query query : queries) {
+      answers.computeIfAbsent(query, first -> answer(query, series, at));
+    }
+    return new Snapshot(at, answers);
+  }
+
+  private static Answer answer(Query query, SeriesStore series, Instant at) {
+    QueryFacts facts = QueryFacts.of(query.text());
+    Result result =
+        facts
+            .derived(CompiledQuery.class, () -> CompiledQuery.of(facts.text()))
+            .evaluate(series, at.toEpochMilli());
+    if (result instanceof Result.Refusal refusal) {
+      return Answer.failed(refusal.reason());
+    }
+    List<Sample> samples = new ArrayList<>();
+    for (Element element : ((Result.Vector) result).elements()) {
+      long time = query.isTimed() ? element.sampledAt() : Sample.NO_TIME;
+      samples.add(new Sample(Labels.of(element.labels().pairs()), element.value(), time));
+    }
+    return Answer.of(samples);
+  }
+
+  private synchronized SeriesStore store() {
+    SeriesStore filled = store.get();
+    if (filled == null) {
+      filled = new SeriesStore();
+      for (Labels series : written.keySet()) {
+        SeriesNotation.addTo(filled, LabelSet.of(series.asMap()), points(series), START, interval);
+      }
+      store = new SoftReference<>(filled);
+    }
+    return filled;
+  }
+
+  /** Returns the points of a series after all changes. */
+  List<Point> points(Labels series) {
+    List<Point> points = written.getOrDefault(series, List.of());
+    for (Edit edit : edits) {
+      if (edit.series().contains(series)) {
+        points = new ArrayList<>(points.subList(0, Math.min(edit.from(), points.size())));
+        points.addAll(Collections.nCopies(edit.from() - points.size(), Point.Gap.MISSING));
+        points.addAll(Collections.nCopies(length - edit.from(), edit.point()));
+      }
+    }
+    return points;
+  }
+}
