@@ -479,13 +479,13 @@ final class ChangeReader {
           scenario.snapshot().answer(other) instanceof Answer.Samples
               && inputs.values().stream().anyMatch(one -> one.alternatives().get(0).equals(other));
       if (!hasOwnAnswer) {
-        apply(AnswerChanges.answer(other, Answer.of()));
+        apply(new StatedAnswer(other, Answer.of()));
       }
     }
   }
 
   private void fail(Query query, Scalar cause) {
-    apply(AnswerChanges.answer(query, Answer.failed(cause.text().strip())));
+    apply(new StatedAnswer(query, Answer.failed(cause.text().strip())));
   }
 
   private void answer(Query query, Scalar samples) {
@@ -500,11 +500,21 @@ final class ChangeReader {
     }
     try {
       apply(
-          AnswerChanges.answer(
+          new StatedAnswer(
               query, Answer.of(rules.limited(query, SampleText.parse(samples.text())))));
     } catch (SampleTextException bad) {
       problems.add(
           Code.TEST_SAMPLES, samples.place(), "the samples cannot be read: " + bad.getMessage());
+    }
+  }
+
+  /** The result that a test states for a query. */
+  record StatedAnswer(Query query, Answer answer) implements Change {
+    @Override
+    public Scenario applyTo(Scenario before) {
+      Map<Query, Answer> answers = new LinkedHashMap<>(before.snapshot().answers());
+      answers.put(query, answer);
+      return before.withSnapshot(before.snapshot().with(answers));
     }
   }
 
@@ -522,15 +532,6 @@ final class ChangeReader {
       return ofSamples(
           selector,
           all -> all.map(one -> selector.matches(one.labels()) ? valued(one, value) : one));
-    }
-
-    /** Returns that a query is answered so. */
-    static Change answer(Query asked, Answer other) {
-      return before -> {
-        Map<Query, Answer> answers = new LinkedHashMap<>(before.snapshot().answers());
-        answers.put(asked, other);
-        return before.withSnapshot(before.snapshot().with(answers));
-      };
     }
 
     private static Sample valued(Sample sample, double value) {

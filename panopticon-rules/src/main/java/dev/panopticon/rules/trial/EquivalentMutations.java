@@ -37,6 +37,9 @@ final class EquivalentMutations {
     if (Mutation.HOLD_TIMES.contains(mutation.keyOfCheck())) {
       return changed.before().holdTimes().equals(changed.after().holdTimes());
     }
+    if (mutation.keyOfCheck().equals(Mutation.VOTERS)) {
+      return changed.before().voters().equals(changed.after().voters());
+    }
     if (mutation.keyOfCheck().equals("fold")) {
       return !canFoldsDiffer(changed.before(), changed.after());
     }

@@ -90,6 +90,10 @@ final class MutatedRules {
             sights.stream().flatMap(sight -> sight.far(test -> looksAt(test, affected))))
         .filter(done::add)
         .filter(
+            test ->
+                changed.checks().stream()
+                    .allMatch(check -> test.test().canAnswerInstead(check.before(), check.after())))
+        .filter(
             test -> {
               runs++;
               Cluster part = part(test, changed, affected);
@@ -276,9 +280,13 @@ final class MutatedRules {
     Map<RecordedSamples, Boolean> differ = new HashMap<>();
     List<Sight> able = new ArrayList<>();
     for (ObservedTest test : tests) {
+      if (!test.test().canAnswerInstead(check.before(), check.after())) {
+        continue;
+      }
       TestSamples given = test.test().setup().given();
       boolean isOther =
           isOfAge
+              || test.test().hasSeries()
               || RequestQueries.rule(check.after()).isPresent()
               || differ.computeIfAbsent(
                   given.recorded(),

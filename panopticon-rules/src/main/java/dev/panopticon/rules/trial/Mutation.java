@@ -28,9 +28,10 @@ record Mutation(List<String> keys, String text, Place place, String before, Stri
   static final List<String> HOLD_TIMES = List.of("for", "recover-for", "unknown-grace");
 
   static final String SILENT = "silent";
+  static final String VOTERS = "voters";
 
   private static final Set<String> INHERITED =
-      Set.of("for", "recover-for", "unknown-grace", SILENT);
+      Set.of("for", "recover-for", "unknown-grace", SILENT, VOTERS);
 
   /** The text of a key that is left out. */
   static final String REMOVED = "";

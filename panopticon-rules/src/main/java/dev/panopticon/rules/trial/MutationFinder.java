@@ -16,6 +16,7 @@ import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
+import dev.panopticon.rules.problem.Place;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +32,8 @@ import java.util.stream.Stream;
 
 /**
  * Lists small mistakes that an author could make in rules: another threshold, vote count, word or
- * hold time, and a limit, a label, {@code idle} or {@code symptom} that is left out.
+ * hold time, fewer voters, a wrong query, and a limit, a label, {@code idle} or {@code symptom}
+ * that is left out.
  */
 final class MutationFinder {
   private static final String DEPENDS_ON = "depends-on";
@@ -63,7 +65,13 @@ final class MutationFinder {
 
   private final DroppedMatchers droppedMatchers;
 
-  private MutationFinder(LoadedCluster rules) {
+  /**
+   * Whether any test runs the queries. Otherwise, no test can tell a right one from a wrong one.
+   */
+  private final boolean changesQueries;
+
+  private MutationFinder(LoadedCluster rules, boolean changesQueries) {
+    this.changesQueries = changesQueries;
     droppedMatchers = new DroppedMatchers(rules.cluster().queries());
     rules.components().stream()
         .flatMap(component -> component.checks().stream())
@@ -73,8 +81,8 @@ final class MutationFinder {
         .forEach(limit -> limits.add(((Scalar) limit).text().strip()));
   }
 
-  static List<Mutation> in(LoadedCluster rules) {
-    MutationFinder finder = new MutationFinder(rules);
+  static List<Mutation> in(LoadedCluster rules, boolean changesQueries) {
+    MutationFinder finder = new MutationFinder(rules, changesQueries);
     finder.parameters(rules.root());
     rules.sources().stream().map(ComponentSource::map).forEach(finder::parameters);
     finder.inherited(Mutation.CLUSTER, rules.root());
@@ -118,6 +126,19 @@ final class MutationFinder {
   private void inherited(String id, Mapping map) {
     holdTimes(List.of(id), map);
     word(List.of(id), map, Mutation.SILENT, OTHER_RATING);
+    voters(List.of(id), map);
+  }
+
+  /** One voter fewer than a number. Instead of an expression, whoever happens to report. */
+  private void voters(List<String> keys, Mapping map) {
+    if (map.get(Mutation.VOTERS).orElse(map) instanceof Scalar text) {
+      String written = text.text().strip();
+      String fewer =
+          written.matches("[1-9][0-9]{0,8}") ? "" + (Integer.parseInt(written) - 1) : "0";
+      if (!fewer.equals(written)) {
+        add(with(keys, Mutation.VOTERS), text, fewer, fewer);
+      }
+    }
   }
 
   private void check(List<String> checks, LoadedCheck loaded, Mapping component) {
@@ -138,6 +159,7 @@ final class MutationFinder {
     }
     combination(keys, check, Math.max(1, loaded.check().voters().expected()));
     holdTimes(keys, check);
+    voters(keys, check);
     removed(keys, check, "max-age"); // more likely to be forgotten than to be slightly wrong
     removed(keys, check, "at-most");
     removed(keys, check, "idle", "never idle");
@@ -305,7 +327,7 @@ final class MutationFinder {
   }
 
   /**
-   * Leaves out one matcher at a time.
+   * Leaves out one matcher at a time, and changes each metric, matcher and operator.
    *
    * @param others the queries that samples are joined with: where one has the same matcher, it
    *     still keeps other series out
@@ -323,6 +345,12 @@ final class MutationFinder {
                   text.place(matcher.start(), written.length()),
                   written,
                   "any " + matcher.label()));
+        }
+      }
+      if (changesQueries) {
+        for (QueryMutants.Changed changed : QueryMutants.of(text.text())) {
+          Place place = text.place(changed.start(), changed.length());
+          found.add(new Mutation(keys, changed.text(), place, changed.before(), changed.after()));
         }
       }
     }

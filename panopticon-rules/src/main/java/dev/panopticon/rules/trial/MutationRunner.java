@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
  */
 final class MutationRunner {
   private final Path file;
+  private final boolean hasSeries;
   private final List<Variant> variants = new ArrayList<>();
 
   /** The rules whose values are mutated: those with the default parameters, if they load. */
@@ -34,6 +35,7 @@ final class MutationRunner {
 
   private MutationRunner(Path file, List<RuleTest> tests) {
     this.file = file;
+    this.hasSeries = tests.stream().anyMatch(RuleTest::hasSeries);
     for (List<RuleTest> group : groupBy(tests, MutationRunner::clusterOf).values()) {
       RuleTest.Setup setup = group.get(0).setup();
       RuleMutator mutator = mutator(setup.rules(), setup.parameters()).orElseThrow();
@@ -85,7 +87,7 @@ final class MutationRunner {
   List<Mutant> mutants(Consumer<Mutant> onTried) {
     EquivalentMutations equivalent = new EquivalentMutations(original.original().cluster());
     List<Mutant> mutants = new ArrayList<>();
-    for (Mutation mutation : MutationFinder.in(original.original())) {
+    for (Mutation mutation : MutationFinder.in(original.original(), hasSeries)) {
       Optional<ChangedParts> changed = original.apply(mutation);
       if (changed.isEmpty() || equivalent.isEquivalent(mutation, changed.get())) {
         continue; // the loader rejects it, or no test could ever notice it

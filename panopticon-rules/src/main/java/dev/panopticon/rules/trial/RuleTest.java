@@ -1,5 +1,6 @@
 package dev.panopticon.rules.trial;
 
+import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Change;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
@@ -11,6 +12,7 @@ import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.StatusTracker;
+import dev.panopticon.rules.internal.promql.Queries;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Place;
@@ -262,6 +264,29 @@ public final class RuleTest {
   /** Returns whether its queries run on series. */
   boolean hasSeries() {
     return setup.given().series().isPresent();
+  }
+
+  /**
+   * Returns whether this test can tell what the changed queries of a check give. If it has no
+   * series, or states the result of the original query, it would fail for any change, even for one
+   * that means the same.
+   */
+  boolean canAnswerInstead(Check before, Check after) {
+    if (before.queries().equals(after.queries()) || RequestQueries.rule(after).isPresent()) {
+      return true;
+    }
+    List<Query> replaced =
+        before.queries().stream()
+            .filter(query -> !after.queries().contains(query) && Queries.plain(query).isEmpty())
+            .toList();
+    return replaced.isEmpty() || (hasSeries() && replaced.stream().noneMatch(this::statesResultOf));
+  }
+
+  /**
+   * Returns whether the test replaces the result of a query with {@code answer} or {@code fail}.
+   */
+  boolean statesResultOf(Query query) {
+    return steps.get(steps.size() - 1).samples().stated().contains(query);
   }
 
   Setup setup() {

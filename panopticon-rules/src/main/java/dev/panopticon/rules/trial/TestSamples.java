@@ -13,6 +13,7 @@ import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.internal.promql.Answers;
+import dev.panopticon.rules.trial.ChangeReader.StatedAnswer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -103,6 +104,14 @@ record TestSamples(
     more.add(sample.labels());
     return new TestSamples(at, recorded, changes, more, traffic, series, fetched)
         .with(WhatIf.with(sample));
+  }
+
+  /** Returns the queries whose results the test states. */
+  List<Query> stated() {
+    return changes.stream()
+        .filter(StatedAnswer.class::isInstance)
+        .map(change -> ((StatedAnswer) change).query())
+        .toList();
   }
 
   TestSamples with(Traffic other) {

@@ -44,7 +44,7 @@ class MutationModelIT {
 
     RuleMutator mutator = new RuleMutator(rules, parameters, loaded);
     Map<String, Boolean> expected = new TreeMap<>(survivors);
-    for (Mutation mutation : MutationFinder.in(loaded)) {
+    for (Mutation mutation : MutationFinder.in(loaded, false)) {
       String text = text(mutation.path(), mutation.after());
       ChangedParts changed = mutator.apply(mutation).orElse(ChangedParts.none());
       if (survivors.containsKey(text)

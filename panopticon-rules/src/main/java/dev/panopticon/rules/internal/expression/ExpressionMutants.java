@@ -23,8 +23,8 @@ public final class ExpressionMutants {
 
   /**
    * Returns each expression that has one number shifted (whole numbers by 1 and others by 10 %,
-   * both up and down) or one comparison changed. The list is empty if the text is not an
-   * expression.
+   * both up and down) one comparison changed, or one {@code &&} and {@code ||} swapped. The list is
+   * empty if the text is not an expression.
    */
   public static List<Mutant> of(String text) {
     List<Mutant> mutants = new ArrayList<>();
@@ -59,14 +59,16 @@ public final class ExpressionMutants {
             .toList();
   }
 
-  private static List<String> confused(String comparison) {
-    return switch (comparison) {
+  private static List<String> confused(String operator) {
+    return switch (operator) {
       case "<" -> List.of("<=");
       case "<=" -> List.of("<");
       case ">" -> List.of(">=");
       case ">=" -> List.of(">");
       case "==" -> List.of("!=");
       case "!=" -> List.of("==");
+      case "&&" -> List.of("||");
+      case "||" -> List.of("&&");
       default -> List.of();
     };
   }

@@ -1,0 +1,110 @@
+package dev.panopticon.rules.trial;
+
+import dev.panopticon.core.internal.promql.Matcher;
+import dev.panopticon.core.internal.promql.ParsedQuery;
+import dev.panopticon.core.internal.promql.ParsedQuery.Edit;
+import dev.panopticon.core.internal.promql.PromqlExpression;
+import dev.panopticon.core.internal.promql.PromqlExpression.Binary;
+import dev.panopticon.core.internal.promql.PromqlExpression.Grouping;
+import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
+import dev.panopticon.core.internal.promql.QueryFacts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+
+/** Creates copies of a query with one mistake each, in a metric, a matcher or an operator. */
+final class QueryMutants {
+  private static final Map<String, String> OTHER_OPERATOR =
+      Map.ofEntries(
+          Map.entry("+", "-"),
+          Map.entry("-", "+"),
+          Map.entry("*", "/"),
+          Map.entry("/", "*"),
+          Map.entry("==", "!="),
+          Map.entry("!=", "=="),
+          Map.entry("<", ">="),
+          Map.entry("<=", ">"),
+          Map.entry(">", "<="),
+          Map.entry(">=", "<"),
+          Map.entry("and", "unless"),
+          Map.entry("unless", "and"),
+          Map.entry("or", "and"));
+
+  private final ParsedQuery query;
+  private final List<Changed> found = new ArrayList<>();
+
+  /**
+   * A query with one change.
+   *
+   * @param text the whole changed query
+   * @param start where the change begins
+   * @param length the number of characters that it replaces
+   */
+  record Changed(String text, int start, int length, String before, String after) {}
+
+  private QueryMutants(ParsedQuery query) {
+    this.query = query;
+  }
+
+  /** Returns the changed copies; none if the text is not PromQL. */
+  static List<Changed> of(String text) {
+    return QueryFacts.of(text)
+        .parsed()
+        .map(query -> new QueryMutants(query).all())
+        .orElse(List.of());
+  }
+
+  private List<Changed> all() {
+    for (PromqlExpression part : query.root().all()) {
+      if (part instanceof Selector selector) {
+        selector.metric().ifPresent(metric -> misspell(selector, metric));
+        selector.labelMatchers().forEach(this::negate);
+      } else if (part instanceof Binary binary && !binary.hasFill()) {
+        replaceOperator(binary);
+      }
+    }
+    return found;
+  }
+
+  private void misspell(Selector selector, String metric) {
+    String other = metric + "_misspelt";
+    String text = query.with(List.of(Edit.replace(selector, query.renamed(selector, other))));
+    found.add(new Changed(text, selector.start(), metric.length(), metric, other));
+  }
+
+  private void negate(Matcher matcher) {
+    Matcher.Operator opposite =
+        switch (matcher.operator()) {
+          case EQUAL -> Matcher.Operator.NOT_EQUAL;
+          case NOT_EQUAL -> Matcher.Operator.EQUAL;
+          case MATCHES -> Matcher.Operator.NOT_MATCHES;
+          case NOT_MATCHES -> Matcher.Operator.MATCHES;
+        };
+    String other = matcher.writtenLabel() + opposite + matcher.writtenValue();
+    add(Edit.replace(matcher, other), query.text(matcher), other);
+  }
+
+  private void replaceOperator(Binary binary) {
+    String other = OTHER_OPERATOR.get(binary.operator());
+    if (other == null) {
+      return;
+    }
+    StringJoiner between = new StringJoiner(" ", " ", " ").add(other);
+    if (binary.isBool()) {
+      between.add("bool");
+    }
+    for (Grouping modifier : binary.matching()) {
+      between.add("%s (%s)".formatted(modifier.keyword(), String.join(", ", modifier.labels())));
+    }
+    add(
+        new Edit(binary.left().end(), binary.right().start(), between.toString()),
+        binary.operator(),
+        other);
+  }
+
+  private void add(Edit edit, String before, String after) {
+    String text = query.with(List.of(edit));
+    found.add(new Changed(text, edit.start(), edit.end() - edit.start(), before, after));
+  }
+}
