@@ -43,7 +43,7 @@ record Recording(Cluster cluster, Snapshot snapshot) {
             });
     if (!unrated.isEmpty()) {
       throw new IllegalArgumentException(
-          "the recording must be that of a working cluster; for computed queries, take it from a rule test with 'traffic' or 'answer':\n"
+          "the recording must be that of a working cluster; for computed queries, take it from a rule test with 'series', 'traffic' or 'answer':\n"
               + String.join("\n", Text.limit(unrated, MAX_NAMED)));
     }
     return new Recording(cluster, snapshot);

@@ -1,6 +1,7 @@
 package dev.panopticon.rules.property;
 
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.property.RuleProperty.Evaluation;
 import dev.panopticon.rules.property.RuleProperty.Evaluation.EvaluationFailure;
@@ -19,8 +20,9 @@ import java.util.function.Supplier;
  * AssertionError} if the property does not hold.
  *
  * <p>{@link #checkLostMajority} tests that a component is critical when half or more of its hosts
- * fail. {@link #checkSurvivesAnyNodeLoss} tests that one failed host is at most a warning. Both are
- * useful for any rules.
+ * fail. {@link #checkSurvivesAnyNodeLoss} tests that one failed host is at most a warning. {@link
+ * #checkVanishedMetrics} tests that a missing metric is noticed. All three are useful for any
+ * rules.
  *
  * <p>{@link #check} tests that the rules behave consistently. It is meant for rules with conditions
  * written in Java, because rules loaded from files always pass. It generates snapshots (sets of
@@ -115,6 +117,25 @@ public final class RuleProperties {
   public static void checkSurvivesAnyNodeLoss(
       Cluster cluster, Snapshot recording, String... components) {
     SingleLoss.check(Recording.of(cluster, recording), List.of(components));
+  }
+
+  /**
+   * Checks that a metric which vanishes is not healthy, as when a new version renames it. For each
+   * metric that the source has, the queries run without it. At least one check that reads the
+   * metric must then be worse than healthy.
+   *
+   * @param source the series of a working cluster, such as the {@code source()} of a rule test with
+   *     {@code series}, or a Prometheus server
+   * @param optional the metrics that a working cluster may lack, such as a counter that appears
+   *     with the first error
+   * @throws AssertionError if the loss of a metric goes unnoticed; the message names each such
+   *     metric and the checks that read it
+   * @throws IllegalArgumentException if the source is not that of a working cluster, or cannot run
+   *     the queries
+   */
+  public static void checkVanishedMetrics(
+      Cluster cluster, SampleSource source, String... optional) {
+    VanishedMetrics.check(cluster, source, List.of(optional));
   }
 
   static void check(Cluster cluster, Evaluation evaluation, List<RuleProperty> properties) {

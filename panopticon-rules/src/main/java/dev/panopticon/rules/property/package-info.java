@@ -4,7 +4,8 @@
  *
  * <p>Start with {@link dev.panopticon.rules.property.RuleProperties}, which has ready-made
  * properties and needs no other library. To write your own properties with jqwik, use {@link
- * dev.panopticon.rules.property.Snapshots}.
+ * dev.panopticon.rules.property.Snapshots}, or {@link dev.panopticon.rules.property.Histories} for
+ * series over time.
  */
 @NullMarked
 package dev.panopticon.rules.property;

@@ -57,7 +57,7 @@ record Mutation(List<String> keys, String text, Place place, String before, Stri
 
   /** Returns whether it is in a key of a component or cluster that only their checks use. */
   boolean isInherited() {
-    return keys.size() == 2 && INHERITED.contains(keys.get(1));
+    return !isOfParameter() && INHERITED.contains(keys.get(1));
   }
 
   /** Returns the key of a check, or the one that checks inherit. */
@@ -69,7 +69,13 @@ record Mutation(List<String> keys, String text, Place place, String before, Stri
   boolean concerns(String check, Mapping map) {
     return isOfCheck()
         ? keys.get(2).equals(check)
-        : map.get(keys.get(1)).filter(value -> value.place().equals(place)).isPresent();
+        : map.get(keys.get(1)).filter(this::isOrHasChangedValue).isPresent();
+  }
+
+  private boolean isOrHasChangedValue(Node value) {
+    return value.place().equals(place)
+        || (value instanceof Mapping inner
+            && inner.stream().anyMatch(entry -> entry.value().place().equals(place)));
   }
 
   /** Returns the keys of a check, or of a component, with this change. */

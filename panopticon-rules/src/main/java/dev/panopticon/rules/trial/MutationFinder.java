@@ -129,15 +129,23 @@ final class MutationFinder {
     voters(List.of(id), map);
   }
 
-  /** One voter fewer than a number. Instead of an expression, whoever happens to report. */
+  /** Expects one voter fewer. A list of names stays as it is. */
   private void voters(List<String> keys, Mapping map) {
-    if (map.get(Mutation.VOTERS).orElse(map) instanceof Scalar text) {
+    List<String> voters = with(keys, Mutation.VOTERS);
+    fewer(voters, map.get(Mutation.VOTERS).orElse(map));
+    fewer(with(voters, "at-least"), map.section(Mutation.VOTERS).get("at-least").orElse(map));
+  }
+
+  private void fewer(List<String> keys, Node node) {
+    if (node instanceof Scalar text && !text.text().strip().equals("0")) {
       String written = text.text().strip();
-      String fewer =
-          written.matches("[1-9][0-9]{0,8}") ? "" + (Integer.parseInt(written) - 1) : "0";
-      if (!fewer.equals(written)) {
-        add(with(keys, Mutation.VOTERS), text, fewer, fewer);
+      String fewer = (written.matches("\\w+") ? written : "(" + written + ")") + " - 1";
+      if (written.equals("any")) {
+        fewer = "0";
+      } else if (written.matches("[0-9]{1,9}")) {
+        fewer = String.valueOf(Integer.parseInt(written) - 1);
       }
+      add(keys, text, fewer, fewer);
     }
   }
 

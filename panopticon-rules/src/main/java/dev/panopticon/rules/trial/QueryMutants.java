@@ -86,7 +86,9 @@ final class QueryMutants {
   }
 
   private void replaceOperator(Binary binary) {
-    String other = OTHER_OPERATOR.get(binary.operator());
+    // 0 * x is the usual way to get a zero with the labels of x, and 0 / x would mean the same.
+    boolean isZero = binary.operator().equals("*") && binary.left().constant().orElse(1) == 0;
+    String other = isZero ? "+" : OTHER_OPERATOR.get(binary.operator());
     if (other == null) {
       return;
     }

@@ -9,6 +9,7 @@ import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.StatusTracker;
@@ -234,10 +235,7 @@ public final class RuleTest {
    * and those for the checks of the members.
    */
   public Snapshot snapshot(Cluster cluster) {
-    if (steps.isEmpty()) {
-      throw new IllegalStateException(
-          "the test '%s' is broken:\n%s".formatted(name, run().details()));
-    }
+    requireSteps();
     Snapshot own = steps.get(0).snapshot(cluster);
     if (cluster.discovery().isEmpty()) {
       return own;
@@ -253,6 +251,25 @@ public final class RuleTest {
     answers.putAll(own.answers());
     answers.putAll(steps.get(0).samples().snapshot(found).answers());
     return own.with(answers);
+  }
+
+  /**
+   * Returns a source that runs any query on the {@code series} of this test, at the time of its
+   * last step. If the test has no series, the source has its samples before any change, and answers
+   * only plain selectors.
+   *
+   * @throws IllegalStateException if the test is broken
+   */
+  public SampleSource source() {
+    requireSteps();
+    return steps.get(steps.size() - 1).samples().source();
+  }
+
+  private void requireSteps() {
+    if (steps.isEmpty()) {
+      throw new IllegalStateException(
+          "the test '%s' is broken:\n%s".formatted(name, run().details()));
+    }
   }
 
   /** Returns whether this test fails with other rules on these snapshots, one for each step. */

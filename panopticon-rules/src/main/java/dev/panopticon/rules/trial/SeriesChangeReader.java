@@ -7,6 +7,7 @@ import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Selector;
 import dev.panopticon.rules.internal.mapping.MappingReader;
+import dev.panopticon.rules.internal.promql.TestSeries;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.problem.Code;
@@ -120,7 +121,7 @@ final class SeriesChangeReader {
     List<QueryFacts> queries =
         rules.cluster().queries().stream().map(Query::text).map(QueryFacts::of).toList();
     boolean mayBeRead =
-        metric.isEmpty()
+        !metric.matches("[\\w:]+")
             || rules.cluster().discovery().isPresent()
             || queries.stream().anyMatch(query -> query.reads(metric))
             || queries.stream()

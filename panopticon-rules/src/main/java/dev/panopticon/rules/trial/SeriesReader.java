@@ -7,6 +7,7 @@ import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Selector;
 import dev.panopticon.rules.internal.mapping.MappingReader;
+import dev.panopticon.rules.internal.promql.TestSeries;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;

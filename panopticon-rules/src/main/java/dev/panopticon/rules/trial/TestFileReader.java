@@ -8,6 +8,7 @@ import dev.panopticon.core.sample.SampleTextException;
 import dev.panopticon.rules.internal.loader.source.RootedPath;
 import dev.panopticon.rules.internal.loader.source.SourceFiles;
 import dev.panopticon.rules.internal.mapping.MappingReader;
+import dev.panopticon.rules.internal.promql.TestSeries;
 import dev.panopticon.rules.internal.schema.Level;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
@@ -311,14 +312,16 @@ final class TestFileReader {
     TestSamples before = given.orElse(TestSamples.of(List.of()));
     Optional<TestSeries> series = shared.series().read(keys, before.recorded().samples(), found);
     if (series.isPresent()) {
-      before =
-          before.with(series.get()).at(keys.has("steps") ? TestSeries.START : series.get().end());
+      before = before.with(series.get()).at(series.get().end());
     }
     List<Node> answers =
         Stream.concat(keys.node("answer").stream(), shared.answers().stream()).toList();
     RulesUnderTest rules =
         files.discoveredIn(
             new MemberSource(before.source(), answers, files.written(), ofDiscovery));
+    if (series.isPresent() && keys.has("steps")) {
+      before = before.at(TestSeries.START); // members are discovered at the end
+    }
     Optional<Cluster> cluster = rules.load(parameters, found);
     List<Step> steps = List.of();
     Map<String, Rating> assumed = Map.of();

@@ -13,6 +13,7 @@ import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.internal.promql.Answers;
+import dev.panopticon.rules.internal.promql.TestSeries;
 import dev.panopticon.rules.trial.ChangeReader.StatedAnswer;
 import java.time.Duration;
 import java.time.Instant;
@@ -85,11 +86,11 @@ record TestSamples(
         at, recorded, changes, added, traffic, Optional.of(other), new ConcurrentHashMap<>());
   }
 
-  /** Returns the source in which members are discovered. It sees series at their end. */
+  /**
+   * Returns a source that answers any query from the series, or else from the unchanged samples.
+   */
   SampleSource source() {
-    return series
-        .<SampleSource>map(all -> queries -> all.fetch(queries, all.end()))
-        .orElse(recorded);
+    return series.<SampleSource>map(all -> new TestSeries.Source(all, at)).orElse(recorded);
   }
 
   TestSamples with(Change change) {

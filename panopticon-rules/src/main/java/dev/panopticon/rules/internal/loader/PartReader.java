@@ -24,7 +24,11 @@ public final class PartReader {
   /** Returns a check with other keys, or nothing if they are wrong or disable it. */
   public Optional<Check> check(LoadedComponent component, LoadedCheck check, Mapping keys) {
     Context context = context(component).of(component.parameters().ofCheck(check.check().id()));
-    return ifRight(new CheckReader(check.id(), keys, context, size(check.check())).read());
+    VotersReader.Size size =
+        VotersReader.isNobody(keys) || VotersReader.mayBeNobody(keys)
+            ? VotersReader.Size.NOBODY
+            : size(check.check());
+    return ifRight(new CheckReader(check.id(), keys, context, size).read());
   }
 
   private static VotersReader.Size size(Check check) {

@@ -1,4 +1,4 @@
-package dev.panopticon.rules.trial;
+package dev.panopticon.rules.internal.promql;
 
 import dev.panopticon.core.internal.engine.CompiledQuery;
 import dev.panopticon.core.internal.engine.Element;
@@ -12,6 +12,7 @@ import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
+import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
@@ -32,8 +33,9 @@ import org.jspecify.annotations.Nullable;
  * The series of a test, on which its queries run. As in promtool, they start at the epoch.
  * Immutable and thread-safe.
  */
-final class TestSeries {
-  static final Instant START = Instant.EPOCH;
+public final class TestSeries {
+  /** The time of the first scrape. */
+  public static final Instant START = Instant.EPOCH;
 
   private final Duration interval;
   private final Map<Labels, List<Point>> written;
@@ -46,10 +48,19 @@ final class TestSeries {
   /** Many tests share the series of their file, but each needs a store of its own. */
   private SoftReference<@Nullable SeriesStore> store = new SoftReference<>(null);
 
+  /** Runs queries on series at one point in time. */
+  public record Source(TestSeries series, Instant at) implements SampleSource {
+    @Override
+    public Snapshot fetch(Collection<Query> queries) {
+      return series.fetch(queries, at);
+    }
+  }
+
   /** Some series have the same point from one scrape to the end of the test. */
   private record Edit(Set<Labels> series, int from, Point point) {}
 
-  TestSeries(Duration interval, Map<Labels, List<Point>> written, int length) {
+  /** Creates series that are scraped a number of times. */
+  public TestSeries(Duration interval, Map<Labels, List<Point>> written, int length) {
     this(interval, written, length, List.of());
   }
 
@@ -61,25 +72,28 @@ final class TestSeries {
     this.edits = edits;
   }
 
-  Duration interval() {
+  /** Returns the time between two scrapes. */
+  public Duration interval() {
     return interval;
   }
 
   /** Returns the time of the last scrape. */
-  Instant end() {
+  public Instant end() {
     return START.plus(interval.multipliedBy(length - 1L));
   }
 
-  Collection<Labels> labels() {
+  /** Returns the labels of each series. */
+  public Collection<Labels> labels() {
     return written.keySet();
   }
 
-  boolean isScrapedAt(Instant time) {
+  /** Returns whether a time is that of a scrape. */
+  public boolean isScrapedAt(Instant time) {
     return time.toEpochMilli() % interval.toMillis() == 0;
   }
 
   /** Returns whether a series has a value at the time of a scrape. */
-  boolean hasValue(Labels series, Instant time) {
+  public boolean hasValue(Labels series, Instant time) {
     List<Point> points = points(series);
     return scrape(time) < points.size() && points.get(scrape(time)) instanceof Point.Value;
   }
@@ -89,14 +103,14 @@ final class TestSeries {
   }
 
   /** Returns these series with one more, which has no values yet. */
-  TestSeries with(Labels series) {
+  public TestSeries with(Labels series) {
     Map<Labels, List<Point>> more = new LinkedHashMap<>(written);
     more.putIfAbsent(series, List.of());
     return new TestSeries(interval, more, length, edits);
   }
 
   /** Returns these series with the same point in some of them, from the time of a scrape on. */
-  TestSeries with(Predicate<Labels> series, Instant from, Point point) {
+  public TestSeries with(Predicate<Labels> series, Instant from, Point point) {
     Edit edit =
         new Edit(
             written.keySet().stream().filter(series).collect(Collectors.toSet()),
@@ -107,7 +121,7 @@ final class TestSeries {
   }
 
   /** Runs queries at a point in time. */
-  Snapshot fetch(Collection<Query> queries, Instant at) {
+  public Snapshot fetch(Collection<Query> queries, Instant at) {
     SeriesStore series = store();
     Map<Query, Answer> answers = new LinkedHashMap<>();
     for (Query query : queries) {
@@ -146,7 +160,7 @@ final class TestSeries {
   }
 
   /** Returns the points of a series after all changes. */
-  List<Point> points(Labels series) {
+  public List<Point> points(Labels series) {
     List<Point> points = written.getOrDefault(series, List.of());
     for (Edit edit : edits) {
       if (edit.series().contains(series)) {

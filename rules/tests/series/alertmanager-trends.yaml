@@ -1,0 +1,32 @@
+# The queries of the pack, on the series of Alertmanager.
+panopticon-tests: 1
+rules: ../../alertmanager-trends.yaml
+interval: 30s
+samples: |
+  up{job="alertmanager",instance="a1:9093"} 1
+  up{job="alertmanager",instance="a2:9093"} 1
+  alertmanager_config_hash{job="alertmanager",instance="a1:9093"} 1.5e14
+  alertmanager_config_hash{job="alertmanager",instance="a2:9093"} 1.5e14
+  process_start_time_seconds{job="alertmanager",instance="a1:9093"} 0
+  process_start_time_seconds{job="alertmanager",instance="a2:9093"} 0
+series:
+  'alertmanager_notifications_total{job="alertmanager",instance="a1:9093",integration="email"}': 0+2x40
+  'alertmanager_notifications_total{job="alertmanager",instance="a2:9093",integration="email"}': 0+2x40
+  'alertmanager_notifications_failed_total{job="alertmanager",instance="a1:9093",integration="email",reason="other"}': 0x40
+  'alertmanager_notifications_failed_total{job="alertmanager",instance="a2:9093",integration="email",reason="other"}': 0x40
+tests:
+  all is well:
+    expect:
+      alertmanager-trends/notifications: healthy
+      alertmanager-trends/same-configuration: healthy
+      alertmanager-trends/restarts: healthy
+  no mail is delivered:
+    series: { alertmanager_notifications_failed_total: 0+2x40 }
+    expect: { alertmanager-trends/notifications: critical }
+  one instance has another configuration:
+    set: { 'alertmanager_config_hash{instance="a1:9093"}': 1.6e14 }
+    expect: { alertmanager-trends/same-configuration: critical }
+  the instances crash every minute:
+    series: { process_start_time_seconds: 0x20 630x1 690x1 750x1 810x1 870x1 930x1 990x1 1050x1 1110x1 1170x1 }
+    expect: { alertmanager-trends/restarts: critical }
+    explains: '10 restarts, a2: 10 restarts'

@@ -1,0 +1,64 @@
+# The queries of the pack, on the series of cAdvisor, for a task of a Swarm.
+panopticon-tests: 1
+rules: ../../docker-services.yaml
+interval: 30s
+samples: |
+  up{job="cadvisor",instance="a:8080"} 1
+  cadvisor_version_info{job="cadvisor",instance="a:8080",cadvisorVersion="v0.55.1"} 1
+  container_start_time_seconds{job="cadvisor",instance="a:8080",id="/11",name="mail.1.x1",container_label_com_docker_swarm_service_name="mail"} 0
+  container_health_state{job="cadvisor",instance="a:8080",id="/11",name="mail.1.x1"} 1
+  container_memory_working_set_bytes{job="cadvisor",instance="a:8080",id="/11",name="mail.1.x1"} 5e7
+series:
+  'container_last_seen{job="cadvisor",instance="a:8080",id="/"}': 0+30x160
+  'container_last_seen{job="cadvisor",instance="a:8080",id="/1",name="cadvisor"}': 0+30x160
+  'container_last_seen{job="cadvisor",instance="a:8080",id="/11",name="mail.1.x1",container_label_com_docker_swarm_service_name="mail"}': 0+30x160
+  'container_cpu_usage_seconds_total{job="cadvisor",instance="a:8080",id="/11",name="mail.1.x1",cpu="total"}': 0+3x160
+tests:
+  all is well:
+    expect:
+      mail/containers: healthy
+      mail/container-crashes: healthy
+      mail/container-restarts: healthy
+      mail/container-health: healthy
+  the container has stopped:
+    series:
+      'container_last_seen{id="/11"}': 0+30x140 stale
+      container_start_time_seconds: 0x140 stale
+      container_health_state: 0x140 stale
+      container_cpu_usage_seconds_total: 0x140 stale
+      container_memory_working_set_bytes: 0x140 stale
+    expect: { mail/containers: critical }
+  the container has stopped, and cAdvisor still lists it:
+    series: { 'container_last_seen{id="/11"}': 0+30x158 4740x1 }
+    expect: { mail/containers: critical }
+  the container crashes every half minute:
+    series:
+      container_start_time_seconds: 0x120 3630x0 3660x0 3690x0 3720x0 3750x0 3780x0 3810x0 3840x0 3870x0 3900x0 3930x0 3960x0 3990x0 4020x0 4050x0 4080x0 4110x0 4140x0 4170x0 4200x0 4230x0 4260x0 4290x0 4320x0 4350x0 4380x0 4410x0 4440x0 4470x0 4500x0 4530x0 4560x0 4590x0 4620x0 4650x0 4680x0 4710x0 4740x0 4770x0 4800x0
+    expect: { mail/container-crashes: critical, mail/container-restarts: warning }
+  the container crashes every ninety seconds:
+    series: { container_start_time_seconds: 0x140 4230x2 4320x2 4410x2 4500x2 4590x2 4680x2 4770x1 }
+    expect: { mail/container-crashes: critical }
+  the container crashes every seven minutes:
+    series:
+      container_start_time_seconds: 0x20 630x13 1050x13 1470x13 1890x13 2310x13 2730x13 3150x13 3570x13 3990x13 4410x13
+    expect: { mail/container-restarts: warning }
+  only the processor time shows that the container restarts:
+    series: { container_cpu_usage_seconds_total: 0+3x148 1 2 1 2 1 2 1 2 1 2 1 2 }
+    expect: { mail/container-restarts: warning }
+  its health check fails:
+    series: { container_health_state: 1x140 0x19 }
+    expect: { mail/container-health: critical }
+  the container has crashed every half minute for two minutes:
+    series: { container_start_time_seconds: 0x155 4680x0 4710x0 4740x0 4770x0 4800x0 }
+    expect: { mail/container-crashes: critical }
+  the container is restarted twice:
+    series: { container_start_time_seconds: 0x158 4770x0 4800x0 }
+    expect: { mail/container-crashes: healthy }
+  the container is restarted three times in five minutes:
+    series: { container_start_time_seconds: 0x151 4560x2 4650x2 4740x2 }
+    expect: { mail/container-crashes: healthy }
+  cAdvisor 0.54 reports a wrong health:
+    series: { cadvisor_version_info: stale }
+    set: { container_health_state: 0 }
+    add: { 'cadvisor_version_info{job="cadvisor",instance="a:8080",cadvisorVersion="v0.54.1"}': 1 }
+    expect: { mail/container-health: healthy }

@@ -1,0 +1,49 @@
+# The queries of the pack, on the series of node_exporter.
+panopticon-tests: 1
+rules: ../../linux-host-trends.yaml
+interval: 1m
+samples: |
+  up{job="node",instance="h1:9100"} 1
+  node_load15{job="node",instance="h1:9100"} 3
+  node_filesystem_size_bytes{job="node",instance="h1:9100",device="/dev/sda1",mountpoint="/",fstype="ext4",pod="node-exporter-x"} 1e11
+  node_filesystem_readonly{job="node",instance="h1:9100",device="/dev/sda1",mountpoint="/",fstype="ext4",pod="node-exporter-x"} 0
+series:
+  'node_cpu_seconds_total{job="node",instance="h1:9100",cpu="0",mode="idle"}': 0+24x120
+  'node_cpu_seconds_total{job="node",instance="h1:9100",cpu="1",mode="idle"}': 0+24x120
+  'node_filesystem_avail_bytes{job="node",instance="h1:9100",device="/dev/sda1",mountpoint="/",fstype="ext4",pod="node-exporter-x"}': 1e10-1000x120
+tests:
+  all is well:
+    parameters: &usual { hosts: 1 }
+    expect:
+      linux-host-trends/load: healthy
+      linux-host-trends/filling: healthy
+      linux-host-trends/remounted: healthy
+  the load is four times the cores:
+    parameters: *usual
+    set: { node_load15: 8 }
+    expect: { linux-host-trends/load: warning }
+  the disk is full within a day:
+    parameters: *usual
+    series: { node_filesystem_avail_bytes: 1.5e10-20000000x120 }
+    expect: { linux-host-trends/filling: warning }
+  the disk is full within hours:
+    parameters: *usual
+    series: { node_filesystem_avail_bytes: 2e10-100000000x120 }
+    expect: { linux-host-trends/filling: critical }
+  a disk that was just mounted is being filled:
+    parameters: *usual
+    series: { node_filesystem_avail_bytes: _x110 2e10-1e9x10 }
+    expect: { linux-host-trends/filling: healthy }
+  the disk becomes read-only:
+    parameters: *usual
+    series: { node_filesystem_readonly: 0x100 1x19 }
+    set: { node_filesystem_avail_bytes: 1e10 }
+    expect: { linux-host-trends/remounted: critical }
+  the disk is read-only for the exporter, and others write to it:
+    parameters: *usual
+    series: { node_filesystem_readonly: 0x100 1x19 }
+    expect: { linux-host-trends/remounted: healthy }
+  a disk that was filling up is read-only:
+    parameters: *usual
+    series: { node_filesystem_avail_bytes: 2e10-100000000x120, node_filesystem_readonly: 0x118 1x1 }
+    expect: { linux-host-trends/filling: healthy }

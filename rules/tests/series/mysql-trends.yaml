@@ -1,0 +1,25 @@
+# The queries of the pack, on the series of mysqld_exporter.
+panopticon-tests: 1
+rules: ../../mysql-trends.yaml
+interval: 30s
+samples: |
+  up{job="mysql",instance="db1:9104"} 1
+  mysql_up{job="mysql",instance="db1:9104"} 1
+  mysql_global_status_threads_running{job="mysql",instance="db1:9104"} 20
+  mysql_global_status_threads_connected{job="mysql",instance="db1:9104"} 60
+  mysql_global_status_slaves_connected{job="mysql",instance="db1:9104"} 0
+  mysql_global_status_innodb_row_lock_current_waits{job="mysql",instance="db1:9104"} 8
+series:
+  'mysql_global_status_questions{job="mysql",instance="db1:9104"}': 0+6000x40
+  'mysql_global_status_innodb_row_lock_waits{job="mysql",instance="db1:9104"}': 0+600x40
+tests:
+  all is well:
+    expect: { mysql-trends/statements: healthy, mysql-trends/row-locks: healthy }
+  statements hang:
+    series: { mysql_global_status_questions: 0+6000x20 120010+10x19, mysql_global_status_threads_running: 20x20 50x19 }
+    expect: { mysql-trends/statements: critical }
+  statements wait for a row lock:
+    series:
+      mysql_global_status_innodb_row_lock_waits: 0+600x20 12001+1x19
+      mysql_global_status_innodb_row_lock_current_waits: 8x20 18x19
+    expect: { mysql-trends/row-locks: critical }

@@ -1,0 +1,39 @@
+package dev.panopticon.samples.benchmarks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.panopticon.rules.trial.RuleTest;
+import dev.panopticon.rules.trial.RuleTests;
+import dev.panopticon.testing.Generation;
+import dev.panopticon.testing.TestSize;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The series of the packs' rule tests give the same results in a real Prometheus. */
+class PromtoolTestsIT {
+  @Test
+  void queriesOfThePacks_onTheSeriesOfTheirTests_giveWhatPromtoolComputes(@TempDir Path folder)
+      throws Exception {
+    List<RuleTest> tests =
+        RuleTests.load(Path.of("../../rules/tests/series")).stream()
+            .filter(test -> TestSize.includes(test.file().getFileName() + test.name(), 8))
+            .toList();
+    Path file = folder.resolve("tests.yml");
+    Path log = folder.resolve("promtool.log");
+
+    assertThat(PromtoolTests.write(tests, file)).isGreaterThan(100);
+    Process promtool =
+        new ProcessBuilder(
+                Generation.CURRENT.promtool().toString(), "test", "rules", file.toString())
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
+
+    assertThat(promtool.waitFor(10, TimeUnit.MINUTES)).isTrue();
+    assertThat(promtool.exitValue()).as(Files.readString(log)).isZero();
+  }
+}
