@@ -1,6 +1,7 @@
-# Alertmanager trends, two instances. Samples answer none of its queries.
+# Alertmanager trends, two instances.
 panopticon-tests: 1
 rules: ../alertmanager-trends.yaml
+interval: 30s
 samples: |
   up{job="alertmanager",instance="a1:9093"} 1
 tests:
@@ -57,59 +58,51 @@ tests:
     expect: { alertmanager-trends/notifications: healthy }
   1.05 % fail on one instance:
     parameters: *two
-    answer:
-      'sum by (instance, integration) (rate(alertmanager_notifications_total{job="alertmanager"}[15m]))': |
-        a{instance="a1:9093",integration="email"} 100
-        a{instance="a1:9093",integration="slack"} 100
-        a{instance="a2:9093",integration="email"} 100
-        a{instance="a2:9093",integration="slack"} 100
-      'sum by (instance, integration) (rate(alertmanager_notifications_failed_total{job="alertmanager"}[15m]))': |
-        a{instance="a1:9093",integration="email"} 1.05
-        a{instance="a1:9093",integration="slack"} 0
-        a{instance="a2:9093",integration="email"} 0
-        a{instance="a2:9093",integration="slack"} 0
+    series:
+      'alertmanager_notifications_total{job="alertmanager",instance="a1:9093",integration="email"}': 0+3000x40
+      'alertmanager_notifications_total{job="alertmanager",instance="a1:9093",integration="slack"}': 0+3000x40
+      'alertmanager_notifications_total{job="alertmanager",instance="a2:9093",integration="email"}': 0+3000x40
+      'alertmanager_notifications_total{job="alertmanager",instance="a2:9093",integration="slack"}': 0+3000x40
+      'alertmanager_notifications_failed_total{job="alertmanager",instance="a1:9093",integration="email",reason="other"}': 0+31.5x40
+      'alertmanager_notifications_failed_total{job="alertmanager",instance="a1:9093",integration="slack",reason="other"}': 0x40
+      'alertmanager_notifications_failed_total{job="alertmanager",instance="a2:9093",integration="email",reason="other"}': 0x40
+      'alertmanager_notifications_failed_total{job="alertmanager",instance="a2:9093",integration="slack",reason="other"}': 0x40
     expect: { alertmanager-trends/notifications: warning }
   half of them fail on both instances:
     parameters: *two
-    answer:
-      'sum by (instance, integration) (rate(alertmanager_notifications_total{job="alertmanager"}[15m]))': |
-        a{instance="a1:9093",integration="email"} 100
-        a{instance="a1:9093",integration="slack"} 100
-        a{instance="a2:9093",integration="email"} 100
-        a{instance="a2:9093",integration="slack"} 100
-      'sum by (instance, integration) (rate(alertmanager_notifications_failed_total{job="alertmanager"}[15m]))': |
-        a{instance="a1:9093",integration="email"} 50
-        a{instance="a1:9093",integration="slack"} 0
-        a{instance="a2:9093",integration="email"} 50
-        a{instance="a2:9093",integration="slack"} 0
+    series:
+      'alertmanager_notifications_total{job="alertmanager",instance="a1:9093",integration="email"}': 0+3000x40
+      'alertmanager_notifications_total{job="alertmanager",instance="a1:9093",integration="slack"}': 0+3000x40
+      'alertmanager_notifications_total{job="alertmanager",instance="a2:9093",integration="email"}': 0+3000x40
+      'alertmanager_notifications_total{job="alertmanager",instance="a2:9093",integration="slack"}': 0+3000x40
+      'alertmanager_notifications_failed_total{job="alertmanager",instance="a1:9093",integration="email",reason="other"}': 0+1500x40
+      'alertmanager_notifications_failed_total{job="alertmanager",instance="a1:9093",integration="slack",reason="other"}': 0x40
+      'alertmanager_notifications_failed_total{job="alertmanager",instance="a2:9093",integration="email",reason="other"}': 0+1500x40
+      'alertmanager_notifications_failed_total{job="alertmanager",instance="a2:9093",integration="slack",reason="other"}': 0x40
     expect: { alertmanager-trends/notifications: warning }
   outage, more than half of them fail on both instances:
     parameters: *two
-    answer:
-      'sum by (instance, integration) (rate(alertmanager_notifications_total{job="alertmanager"}[15m]))': |
-        a{instance="a1:9093",integration="email"} 100
-        a{instance="a1:9093",integration="slack"} 100
-        a{instance="a2:9093",integration="email"} 100
-        a{instance="a2:9093",integration="slack"} 100
-      'sum by (instance, integration) (rate(alertmanager_notifications_failed_total{job="alertmanager"}[15m]))': |
-        a{instance="a1:9093",integration="email"} 51
-        a{instance="a1:9093",integration="slack"} 0
-        a{instance="a2:9093",integration="email"} 51
-        a{instance="a2:9093",integration="slack"} 0
+    series:
+      'alertmanager_notifications_total{job="alertmanager",instance="a1:9093",integration="email"}': 0+3000x40
+      'alertmanager_notifications_total{job="alertmanager",instance="a1:9093",integration="slack"}': 0+3000x40
+      'alertmanager_notifications_total{job="alertmanager",instance="a2:9093",integration="email"}': 0+3000x40
+      'alertmanager_notifications_total{job="alertmanager",instance="a2:9093",integration="slack"}': 0+3000x40
+      'alertmanager_notifications_failed_total{job="alertmanager",instance="a1:9093",integration="email",reason="other"}': 0+1530x40
+      'alertmanager_notifications_failed_total{job="alertmanager",instance="a1:9093",integration="slack",reason="other"}': 0x40
+      'alertmanager_notifications_failed_total{job="alertmanager",instance="a2:9093",integration="email",reason="other"}': 0+1530x40
+      'alertmanager_notifications_failed_total{job="alertmanager",instance="a2:9093",integration="slack",reason="other"}': 0x40
     expect: { alertmanager-trends/notifications: critical }
   all fail on one instance:
     parameters: *two
-    answer:
-      'sum by (instance, integration) (rate(alertmanager_notifications_total{job="alertmanager"}[15m]))': |
-        a{instance="a1:9093",integration="email"} 100
-        a{instance="a1:9093",integration="slack"} 100
-        a{instance="a2:9093",integration="email"} 100
-        a{instance="a2:9093",integration="slack"} 100
-      'sum by (instance, integration) (rate(alertmanager_notifications_failed_total{job="alertmanager"}[15m]))': |
-        a{instance="a1:9093",integration="email"} 100
-        a{instance="a1:9093",integration="slack"} 100
-        a{instance="a2:9093",integration="email"} 0
-        a{instance="a2:9093",integration="slack"} 0
+    series:
+      'alertmanager_notifications_total{job="alertmanager",instance="a1:9093",integration="email"}': 0+3000x40
+      'alertmanager_notifications_total{job="alertmanager",instance="a1:9093",integration="slack"}': 0+3000x40
+      'alertmanager_notifications_total{job="alertmanager",instance="a2:9093",integration="email"}': 0+3000x40
+      'alertmanager_notifications_total{job="alertmanager",instance="a2:9093",integration="slack"}': 0+3000x40
+      'alertmanager_notifications_failed_total{job="alertmanager",instance="a1:9093",integration="email",reason="other"}': 0+3000x40
+      'alertmanager_notifications_failed_total{job="alertmanager",instance="a1:9093",integration="slack",reason="other"}': 0+3000x40
+      'alertmanager_notifications_failed_total{job="alertmanager",instance="a2:9093",integration="email",reason="other"}': 0x40
+      'alertmanager_notifications_failed_total{job="alertmanager",instance="a2:9093",integration="slack",reason="other"}': 0x40
     expect: { alertmanager-trends/notifications: warning, alertmanager-trends/notifications/a1: critical }
   all of a rare integration fail, beside many that are sent:
     parameters: *two
@@ -133,9 +126,9 @@ tests:
       'resets((time() / 3 - process_start_time_seconds{job="alertmanager"})[10m:10s]) * (time() - max_over_time(process_start_time_seconds{job="alertmanager"}[10m]) < bool 3600)': 'a{instance="a1:9093"} 0'
     expect: { cluster: healthy }
   outage, one instance, and all fail:
-    answer:
-      'sum by (instance, integration) (rate(alertmanager_notifications_total{job="alertmanager"}[15m]))': 'a{instance="a1:9093",integration="email"} 10'
-      'sum by (instance, integration) (rate(alertmanager_notifications_failed_total{job="alertmanager"}[15m]))': 'a{instance="a1:9093",integration="email"} 10'
+    series:
+      'alertmanager_notifications_total{job="alertmanager",instance="a1:9093",integration="email"}': 0+300x40
+      'alertmanager_notifications_failed_total{job="alertmanager",instance="a1:9093",integration="email",reason="other"}': 0+300x40
     expect: { alertmanager-trends/notifications: critical }
   nobody tells:
     parameters: *two

@@ -1,24 +1,26 @@
-# Ceph trends: the manager on g1 is active. Samples answer none of its queries.
+# Ceph trends: the manager on g1 is active.
 panopticon-tests: 1
 rules: ../ceph-trends.yaml
+interval: 30s
 samples: |
   up{job="ceph",instance="g1:9283"} 1
 tests:
   the manager collects:
-    answer: { 'rate(ceph_prometheus_collect_duration_seconds_count{job="ceph"}[5m]) * 300': 'a{instance="g1:9283",method="get_health"} 20' }
+    series:
+      'ceph_prometheus_collect_duration_seconds_count{job="ceph",instance="g1:9283",method="get_health"}': 0+2x20
     expect: { cluster: healthy }
     root-causes: []
   it has collected once:
     answer: { 'rate(ceph_prometheus_collect_duration_seconds_count{job="ceph"}[5m]) * 300': 'a{instance="g1:9283",method="get_health"} 0.9' }
     expect: { ceph-trends/fresh: healthy }
   outage, the manager has no monitor, and serves what it had:
-    answer: { 'rate(ceph_prometheus_collect_duration_seconds_count{job="ceph"}[5m]) * 300': 'a{instance="g1:9283",method="get_health"} 0' }
+    series:
+      'ceph_prometheus_collect_duration_seconds_count{job="ceph",instance="g1:9283",method="get_health"}': 0x20
     expect: { ceph-trends/fresh: critical }
   everyday event, another manager has taken over:
-    answer:
-      'rate(ceph_prometheus_collect_duration_seconds_count{job="ceph"}[5m]) * 300': |
-        a{instance="g1:9283",method="get_health"} 0
-        a{instance="g2:9283",method="get_health"} 15
+    series:
+      'ceph_prometheus_collect_duration_seconds_count{job="ceph",instance="g1:9283",method="get_health"}': 0x20
+      'ceph_prometheus_collect_duration_seconds_count{job="ceph",instance="g2:9283",method="get_health"}': 0+1.5x20
     expect: { cluster: healthy, ceph-trends/fresh: healthy }
   outage, no manager is active:
     answer: { 'rate(ceph_prometheus_collect_duration_seconds_count{job="ceph"}[5m]) * 300': '# no sample' }

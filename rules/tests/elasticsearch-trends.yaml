@@ -1,6 +1,7 @@
-# Elasticsearch trends, three nodes. Samples answer what is no trend.
+# Elasticsearch trends, three nodes.
 panopticon-tests: 1
 rules: ../elasticsearch-trends.yaml
+interval: 30s
 samples: |
   elasticsearch_cluster_health_relocating_shards{job="elasticsearch",instance="e:9114",cluster="a"} 0
   elasticsearch_cluster_health_initializing_shards{job="elasticsearch",instance="e:9114",cluster="a"} 0
@@ -41,16 +42,13 @@ tests:
     expect: { elasticsearch-trends/breakers: unknown, elasticsearch-trends/rejections: unknown }
   one node does not tell:
     parameters: *usual
-    answer:
-      'max by (name) (rate(elasticsearch_breakers_tripped{job="elasticsearch"}[5m]) * 300)': |
-        a{name="n1"} 0
-        a{name="n2"} 0
-      'max by (name, type) (rate(elasticsearch_thread_pool_completed_count{job="elasticsearch"}[5m]))': |
-        a{name="n1",type="write"} 95
-        a{name="n2",type="write"} 95
-      'max by (name, type) (rate(elasticsearch_thread_pool_rejected_count{job="elasticsearch"}[5m]))': |
-        a{name="n1",type="write"} 0
-        a{name="n2",type="write"} 0
+    series:
+      'elasticsearch_breakers_tripped{job="elasticsearch",instance="e:9114",breaker="parent",cluster="logs",name="n1"}': 0x20
+      'elasticsearch_breakers_tripped{job="elasticsearch",instance="e:9114",breaker="parent",cluster="logs",name="n2"}': 0x20
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n1",type="write"}': 0+2850x20
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n2",type="write"}': 0+2850x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n1",type="write"}': 0x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n2",type="write"}': 0x20
     expect: { elasticsearch-trends/breakers: warning, elasticsearch-trends/rejections: warning }
   outage, a breaker has tripped:
     parameters: *usual
@@ -76,63 +74,54 @@ tests:
     expect: { elasticsearch-trends/breakers: warning, elasticsearch-trends/breakers/n2: warning }
   5 % of the writes are rejected:
     parameters: *usual
-    answer:
-      'max by (name) (rate(elasticsearch_breakers_tripped{job="elasticsearch"}[5m]) * 300)': |
-        a{name="n1"} 0
-        a{name="n2"} 0
-        a{name="n3"} 0
-      'max by (name, type) (rate(elasticsearch_thread_pool_completed_count{job="elasticsearch"}[5m]))': |
-        a{name="n1",type="write"} 95
-        a{name="n2",type="write"} 95
-        a{name="n3",type="write"} 95
-        a{name="n1",type="search"} 1000
-        a{name="n2",type="search"} 1000
-        a{name="n3",type="search"} 1000
-      'max by (name, type) (rate(elasticsearch_thread_pool_rejected_count{job="elasticsearch"}[5m]))': |
-        a{name="n1",type="write"} 5
-        a{name="n2",type="write"} 5
-        a{name="n3",type="write"} 5
-        a{name="n1",type="search"} 0
-        a{name="n2",type="search"} 0
-        a{name="n3",type="search"} 0
+    series:
+      'elasticsearch_breakers_tripped{job="elasticsearch",instance="e:9114",breaker="parent",cluster="logs",name="n1"}': 0x20
+      'elasticsearch_breakers_tripped{job="elasticsearch",instance="e:9114",breaker="parent",cluster="logs",name="n2"}': 0x20
+      'elasticsearch_breakers_tripped{job="elasticsearch",instance="e:9114",breaker="parent",cluster="logs",name="n3"}': 0x20
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n1",type="write"}': 0+2850x20
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n2",type="write"}': 0+2850x20
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n3",type="write"}': 0+2850x20
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n1",type="search"}': 0+30000x20
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n2",type="search"}': 0+30000x20
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n3",type="search"}': 0+30000x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n1",type="write"}': 0+150x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n2",type="write"}': 0+150x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n3",type="write"}': 0+150x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n1",type="search"}': 0x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n2",type="search"}': 0x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n3",type="search"}': 0x20
     expect: { elasticsearch-trends/rejections: healthy }
   outage, more than 5 % of the writes of one node are rejected:
     parameters: *usual
-    answer:
-      'max by (name) (rate(elasticsearch_breakers_tripped{job="elasticsearch"}[5m]) * 300)': |
-        a{name="n1"} 0
-        a{name="n2"} 0
-        a{name="n3"} 0
-      'max by (name, type) (rate(elasticsearch_thread_pool_completed_count{job="elasticsearch"}[5m]))': |
-        a{name="n1",type="write"} 95
-        a{name="n2",type="write"} 95
-        a{name="n3",type="write"} 95
-        a{name="n1",type="search"} 1000
-        a{name="n2",type="search"} 1000
-        a{name="n3",type="search"} 1000
-      'max by (name, type) (rate(elasticsearch_thread_pool_rejected_count{job="elasticsearch"}[5m]))': |
-        a{name="n1",type="write"} 0
-        a{name="n2",type="write"} 5.2
-        a{name="n3",type="write"} 0
-        a{name="n1",type="search"} 0
-        a{name="n2",type="search"} 0
-        a{name="n3",type="search"} 0
+    series:
+      'elasticsearch_breakers_tripped{job="elasticsearch",instance="e:9114",breaker="parent",cluster="logs",name="n1"}': 0x20
+      'elasticsearch_breakers_tripped{job="elasticsearch",instance="e:9114",breaker="parent",cluster="logs",name="n2"}': 0x20
+      'elasticsearch_breakers_tripped{job="elasticsearch",instance="e:9114",breaker="parent",cluster="logs",name="n3"}': 0x20
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n1",type="write"}': 0+2850x20
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n2",type="write"}': 0+2850x20
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n3",type="write"}': 0+2850x20
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n1",type="search"}': 0+30000x20
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n2",type="search"}': 0+30000x20
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n3",type="search"}': 0+30000x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n1",type="write"}': 0x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n2",type="write"}': 0+156x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n3",type="write"}': 0x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n1",type="search"}': 0x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n2",type="search"}': 0x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n3",type="search"}': 0x20
     expect: { elasticsearch-trends/rejections: warning, elasticsearch-trends/rejections/n2: warning }
   everyday event, an idle cluster:
     parameters: *usual
-    answer:
-      'max by (name) (rate(elasticsearch_breakers_tripped{job="elasticsearch"}[5m]) * 300)': |
-        a{name="n1"} 0
-        a{name="n2"} 0
-        a{name="n3"} 0
-      'max by (name, type) (rate(elasticsearch_thread_pool_completed_count{job="elasticsearch"}[5m]))': |
-        a{name="n1",type="write"} 0
-        a{name="n2",type="write"} 0
-        a{name="n3",type="write"} 0
-      'max by (name, type) (rate(elasticsearch_thread_pool_rejected_count{job="elasticsearch"}[5m]))': |
-        a{name="n1",type="write"} 0
-        a{name="n2",type="write"} 0
-        a{name="n3",type="write"} 0
+    series:
+      'elasticsearch_breakers_tripped{job="elasticsearch",instance="e:9114",breaker="parent",cluster="logs",name="n1"}': 0x20
+      'elasticsearch_breakers_tripped{job="elasticsearch",instance="e:9114",breaker="parent",cluster="logs",name="n2"}': 0x20
+      'elasticsearch_breakers_tripped{job="elasticsearch",instance="e:9114",breaker="parent",cluster="logs",name="n3"}': 0x20
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n1",type="write"}': 0x20
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n2",type="write"}': 0x20
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n3",type="write"}': 0x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n1",type="write"}': 0x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n2",type="write"}': 0x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n3",type="write"}': 0x20
     expect: { cluster: healthy, elasticsearch-trends/rejections: healthy }
   outage, rejections that stay:
     parameters: *usual
@@ -192,7 +181,22 @@ tests:
     expect: { elasticsearch-trends/at-rest: warning }
   everyday event, shards move to a new node for hours:
     parameters: *usual
-    answer: *well
+    series:
+      'elasticsearch_breakers_tripped{job="elasticsearch",instance="e:9114",breaker="parent",cluster="logs",name="n1"}': 0x20
+      'elasticsearch_breakers_tripped{job="elasticsearch",instance="e:9114",breaker="parent",cluster="logs",name="n2"}': 0x20
+      'elasticsearch_breakers_tripped{job="elasticsearch",instance="e:9114",breaker="parent",cluster="logs",name="n3"}': 0x20
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n1",type="write"}': 0+2850x20
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n2",type="write"}': 0+2850x20
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n3",type="write"}': 0+2850x20
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n1",type="search"}': 0+30000x20
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n2",type="search"}': 0+30000x20
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n3",type="search"}': 0+30000x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n1",type="write"}': 0x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n2",type="write"}': 0x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n3",type="write"}': 0x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n1",type="search"}': 0x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n2",type="search"}': 0x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n3",type="search"}': 0x20
     set: { elasticsearch_cluster_health_relocating_shards: 2 }
     expect: { cluster: healthy }
   everyday event, the indices of a new day are created:
@@ -204,38 +208,32 @@ tests:
       - { at: 20m, expect: { cluster: healthy } }
   one node rejects half of its searches:
     parameters: *usual
-    answer:
-      'max by (name, type) (rate(elasticsearch_thread_pool_completed_count{job="elasticsearch"}[5m]))': |
-        a{name="n1",type="search"} 95
-        a{name="n2",type="search"} 95
-        a{name="n3",type="search"} 95
-      'max by (name, type) (rate(elasticsearch_thread_pool_rejected_count{job="elasticsearch"}[5m]))': |
-        a{name="n1",type="search"} 0
-        a{name="n2",type="search"} 95
-        a{name="n3",type="search"} 0
+    series:
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n1",type="search"}': 0+2850x20
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n2",type="search"}': 0+2850x20
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n3",type="search"}': 0+2850x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n1",type="search"}': 0x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n2",type="search"}': 0+2850x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n3",type="search"}': 0x20
     expect: { elasticsearch-trends/rejections: warning }
   outage, one node rejects most of its searches:
     parameters: *usual
-    answer:
-      'max by (name, type) (rate(elasticsearch_thread_pool_completed_count{job="elasticsearch"}[5m]))': |
-        a{name="n1",type="search"} 95
-        a{name="n2",type="search"} 95
-        a{name="n3",type="search"} 95
-      'max by (name, type) (rate(elasticsearch_thread_pool_rejected_count{job="elasticsearch"}[5m]))': |
-        a{name="n1",type="search"} 0
-        a{name="n2",type="search"} 400
-        a{name="n3",type="search"} 0
+    series:
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n1",type="search"}': 0+2850x20
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n2",type="search"}': 0+2850x20
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n3",type="search"}': 0+2850x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n1",type="search"}': 0x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n2",type="search"}': 0+12000x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n3",type="search"}': 0x20
     expect: { elasticsearch-trends/rejections: critical }
     service: { elasticsearch-trends: failing }
   a pool that serves neither searches nor writes rejects most tasks:
     parameters: *usual
-    answer:
-      'max by (name, type) (rate(elasticsearch_thread_pool_completed_count{job="elasticsearch"}[5m]))': |
-        a{name="n1",type="watcher"} 95
-        a{name="n2",type="watcher"} 95
-        a{name="n3",type="watcher"} 95
-      'max by (name, type) (rate(elasticsearch_thread_pool_rejected_count{job="elasticsearch"}[5m]))': |
-        a{name="n1",type="watcher"} 0
-        a{name="n2",type="watcher"} 400
-        a{name="n3",type="watcher"} 0
+    series:
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n1",type="watcher"}': 0+2850x20
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n2",type="watcher"}': 0+2850x20
+      'elasticsearch_thread_pool_completed_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n3",type="watcher"}': 0+2850x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n1",type="watcher"}': 0x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n2",type="watcher"}': 0+12000x20
+      'elasticsearch_thread_pool_rejected_count{job="elasticsearch",instance="e:9114",cluster="logs",name="n3",type="watcher"}': 0x20
     expect: { elasticsearch-trends/rejections: warning }

@@ -1,6 +1,7 @@
-# etcd trends, three members. Samples answer none of its queries.
+# etcd trends, three members.
 panopticon-tests: 1
 rules: ../etcd-trends.yaml
+interval: 30s
 samples: |
   up{job="etcd",instance="m1:2379"} 1
 tests:
@@ -167,7 +168,40 @@ tests:
       - { at: 16m, expect: { etcd-trends/proposals: warning } }
   no write is refused:
     parameters: *usual
-    answer: *well
+    series:
+      'etcd_disk_wal_fsync_duration_seconds_count{job="etcd",instance="m1:2379"}': 0+3000x40
+      'etcd_disk_wal_fsync_duration_seconds_count{job="etcd",instance="m2:2379"}': 0+3000x40
+      'etcd_disk_wal_fsync_duration_seconds_count{job="etcd",instance="m3:2379"}': 0+3000x40
+      'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",instance="m1:2379",le="0.512"}': 0+3000x40
+      'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",instance="m2:2379",le="0.512"}': 0+3000x40
+      'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",instance="m3:2379",le="0.512"}': 0+3000x40
+      'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",instance="m1:2379",le="1.024"}': 0+3000x40
+      'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",instance="m2:2379",le="1.024"}': 0+3000x40
+      'etcd_disk_wal_fsync_duration_seconds_bucket{job="etcd",instance="m3:2379",le="1.024"}': 0+3000x40
+      'etcd_disk_backend_commit_duration_seconds_count{job="etcd",instance="m1:2379"}': 0+3000x40
+      'etcd_disk_backend_commit_duration_seconds_count{job="etcd",instance="m2:2379"}': 0+3000x40
+      'etcd_disk_backend_commit_duration_seconds_count{job="etcd",instance="m3:2379"}': 0+3000x40
+      'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",instance="m1:2379",le="0.256"}': 0+3000x40
+      'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",instance="m2:2379",le="0.256"}': 0+3000x40
+      'etcd_disk_backend_commit_duration_seconds_bucket{job="etcd",instance="m3:2379",le="0.256"}': 0+3000x40
+      'etcd_network_peer_round_trip_time_seconds_count{job="etcd",instance="m1:2379",To="8e9e05c5"}': 0+3000x40
+      'etcd_network_peer_round_trip_time_seconds_count{job="etcd",instance="m2:2379",To="8e9e05c5"}': 0+3000x40
+      'etcd_network_peer_round_trip_time_seconds_count{job="etcd",instance="m3:2379",To="8e9e05c5"}': 0+3000x40
+      'etcd_network_peer_round_trip_time_seconds_bucket{job="etcd",instance="m1:2379",To="8e9e05c5",le="0.1024"}': 0+3000x40
+      'etcd_network_peer_round_trip_time_seconds_bucket{job="etcd",instance="m2:2379",To="8e9e05c5",le="0.1024"}': 0+3000x40
+      'etcd_network_peer_round_trip_time_seconds_bucket{job="etcd",instance="m3:2379",To="8e9e05c5",le="0.1024"}': 0+3000x40
+      'etcd_server_leader_changes_seen_total{job="etcd",instance="m1:2379"}': 0x40
+      'etcd_server_leader_changes_seen_total{job="etcd",instance="m2:2379"}': 0x40
+      'etcd_server_leader_changes_seen_total{job="etcd",instance="m3:2379"}': 0x40
+      'etcd_server_proposals_failed_total{job="etcd",instance="m1:2379"}': 0x40
+      'etcd_server_proposals_failed_total{job="etcd",instance="m2:2379"}': 0x40
+      'etcd_server_proposals_failed_total{job="etcd",instance="m3:2379"}': 0x40
+      'grpc_server_handled_total{job="etcd",instance="m1:2379",grpc_code="ResourceExhausted",grpc_method="Put",grpc_service="etcdserverpb.KV",grpc_type="unary"}': 0x40
+      'grpc_server_handled_total{job="etcd",instance="m1:2379",grpc_code="ResourceExhausted",grpc_method="Txn",grpc_service="etcdserverpb.KV",grpc_type="unary"}': 0x40
+      'grpc_server_handled_total{job="etcd",instance="m2:2379",grpc_code="ResourceExhausted",grpc_method="Put",grpc_service="etcdserverpb.KV",grpc_type="unary"}': 0x40
+      'grpc_server_handled_total{job="etcd",instance="m2:2379",grpc_code="ResourceExhausted",grpc_method="Txn",grpc_service="etcdserverpb.KV",grpc_type="unary"}': 0x40
+      'grpc_server_handled_total{job="etcd",instance="m3:2379",grpc_code="ResourceExhausted",grpc_method="Put",grpc_service="etcdserverpb.KV",grpc_type="unary"}': 0x40
+      'grpc_server_handled_total{job="etcd",instance="m3:2379",grpc_code="ResourceExhausted",grpc_method="Txn",grpc_service="etcdserverpb.KV",grpc_type="unary"}': 0x40
     expect: { etcd-trends/refused: healthy }
   one member refuses writes:
     parameters: *usual

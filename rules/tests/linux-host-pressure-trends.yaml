@@ -1,6 +1,7 @@
-# Linux host pressure, three. Samples answer what is no trend.
+# Linux host pressure, three.
 panopticon-tests: 1
 rules: ../linux-host-pressure-trends.yaml
+interval: 30s
 samples: |
   node_boot_time_seconds{job="node",instance="h1:9100"} 1795800000
   node_nf_conntrack_entries{job="node",instance="h1:9100"} 1000
@@ -81,14 +82,12 @@ tests:
     expect: { cluster: healthy }
   the collector of kernel statistics fails on one machine:
     parameters: *usual
-    answer:
-      'rate(node_vmstat_oom_kill{job="node"}[30m]) * 1800': |
-        a{instance="h1:9100"} 0
-        a{instance="h3:9100"} 0
-      '1 - node_scrape_collector_success{job="node",collector="vmstat"}': |
-        a{instance="h1:9100"} 0
-        a{instance="h2:9100"} 1
-        a{instance="h3:9100"} 0
+    series:
+      'node_vmstat_oom_kill{job="node",instance="h1:9100"}': 0x80
+      'node_vmstat_oom_kill{job="node",instance="h3:9100"}': 0x80
+      'node_scrape_collector_success{job="node",instance="h1:9100",collector="vmstat"}': 1x80
+      'node_scrape_collector_success{job="node",instance="h2:9100",collector="vmstat"}': 0x80
+      'node_scrape_collector_success{job="node",instance="h3:9100",collector="vmstat"}': 1x80
     expect: { linux-host-pressure-trends/killed: warning, linux-host-pressure-trends/killed/h2: warning, linux-host-pressure-trends/killed/h1: healthy }
   the collector of systemd fails on one machine:
     parameters: *usual

@@ -1,6 +1,7 @@
-# MinIO trends, four nodes with a key server. Samples answer what is no trend.
+# MinIO trends, four nodes with a key server.
 panopticon-tests: 1
 rules: ../minio-trends.yaml
+interval: 30s
 samples: |
   minio_cluster_health_status{job="minio",instance="m1:9000",server="m1:9000"} 1
   minio_cluster_health_status{job="minio",instance="m2:9000",server="m2:9000"} 1
@@ -94,7 +95,16 @@ tests:
       - { at: 6m30s, set: { failed: 0 }, expect: { cluster: healthy } }
       - { at: 8m, expect: { cluster: healthy } }
   everyday event, a node is taken out:
-    answer: *well
+    series:
+      'minio_cluster_kms_request_failure{job="minio",instance="m1:9000",server="m1:9000"}': 0x20
+      'minio_cluster_kms_request_failure{job="minio",instance="m2:9000",server="m1:9000"}': 0x20
+      'minio_cluster_kms_request_failure{job="minio",instance="m3:9000",server="m1:9000"}': 0x20
+      'minio_cluster_kms_request_error{job="minio",instance="m1:9000",server="m1:9000"}': 0x20
+      'minio_cluster_kms_request_error{job="minio",instance="m2:9000",server="m1:9000"}': 0x20
+      'minio_cluster_kms_request_error{job="minio",instance="m3:9000",server="m1:9000"}': 0x20
+      'minio_cluster_kms_request_success{job="minio",instance="m1:9000",server="m1:9000"}': 0+100x20
+      'minio_cluster_kms_request_success{job="minio",instance="m2:9000",server="m1:9000"}': 0+100x20
+      'minio_cluster_kms_request_success{job="minio",instance="m3:9000",server="m1:9000"}': 0+100x20
     remove: '{instance="m4:9000"}'
     expect: { cluster: healthy }
   a number of failures that cannot be:

@@ -1,6 +1,7 @@
 # Slow clients of NATS, three servers.
 panopticon-tests: 1
 rules: ../nats-trends.yaml
+interval: 30s
 samples: |
   gnatsd_varz_slow_consumers{job="nats",instance="n1:7777",server_id="http://localhost:8222"} 40
 tests:
@@ -46,12 +47,11 @@ tests:
       - { at: 7m, expect: { cluster: healthy } }
   everyday event, a server was replaced, and the old one is still in the range:
     parameters: *usual
-    answer:
-      'sum by (instance) (rate(gnatsd_varz_slow_consumers{job="nats"}[5m]) * 300 or rate(nats_varz_slow_consumers{job="nats"}[5m]) * 300)': |
-        a{instance="n1:7777"} 0
-        a{instance="n2:7777"} 0
-        a{instance="n3:7777"} 0
-        a{instance="n4:7777"} 0
+    series:
+      'gnatsd_varz_slow_consumers{job="nats",instance="n1:7777",server_id="http://localhost:8222"}': 0x20
+      'gnatsd_varz_slow_consumers{job="nats",instance="n2:7777",server_id="http://localhost:8222"}': 0x20
+      'gnatsd_varz_slow_consumers{job="nats",instance="n3:7777",server_id="http://localhost:8222"}': 0x20
+      'gnatsd_varz_slow_consumers{job="nats",instance="n4:7777",server_id="http://localhost:8222"}': 0x20
     expect: { cluster: healthy }
   everyday event, a machine is away for longer than the range:
     parameters: *usual

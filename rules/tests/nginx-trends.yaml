@@ -1,6 +1,7 @@
 # Two servers. w1 had no free connections once, and dropped 33 then.
 panopticon-tests: 1
 rules: ../nginx-trends.yaml
+interval: 30s
 samples: |
   nginx_up{job="nginx",instance="w1:9113"} 1
 tests:
@@ -58,15 +59,13 @@ tests:
     set: { accepted: 20, handled: 14 }
     expect: { nginx-trends: critical }
   everyday event, a server is added for a peak of traffic:
-    answer:
-      'rate(nginx_connections_accepted{job="nginx"}[5m])': |
-        accepted{instance="w1:9113"} 800
-        accepted{instance="w2:9113"} 790
-        accepted{instance="w3:9113"} 35
-      'rate(nginx_connections_handled{job="nginx"}[5m])': |
-        handled{instance="w1:9113"} 800
-        handled{instance="w2:9113"} 790
-        handled{instance="w3:9113"} 35
+    series:
+      'nginx_connections_accepted{job="nginx",instance="w1:9113"}': 0+24000x20
+      'nginx_connections_accepted{job="nginx",instance="w2:9113"}': 0+23700x20
+      'nginx_connections_accepted{job="nginx",instance="w3:9113"}': 0+1050x20
+      'nginx_connections_handled{job="nginx",instance="w1:9113"}': 0+24000x20
+      'nginx_connections_handled{job="nginx",instance="w2:9113"}': 0+23700x20
+      'nginx_connections_handled{job="nginx",instance="w3:9113"}': 0+1050x20
     expect: { cluster: healthy }
   a label of the target has changed, so each rate has two series:
     answer:

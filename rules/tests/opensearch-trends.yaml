@@ -1,6 +1,7 @@
-# OpenSearch trends, three nodes. Samples answer what is no trend.
+# OpenSearch trends, three nodes.
 panopticon-tests: 1
 rules: ../opensearch-trends.yaml
+interval: 30s
 samples: |
   opensearch_cluster_shards_active_percent{job="opensearch",instance="o1:9200",cluster="a"} 100
   opensearch_cluster_shards_active_percent{job="opensearch",instance="o2:9200",cluster="a"} 100
@@ -41,16 +42,13 @@ tests:
     expect: { opensearch-trends/breakers: unknown, opensearch-trends/rejections: unknown }
   one node does not tell:
     parameters: *usual
-    answer:
-      'max by (instance) (rate(opensearch_circuitbreaker_tripped_count{job="opensearch"}[5m]) * 300)': |
-        a{instance="o1:9200"} 0
-        a{instance="o2:9200"} 0
-      'sum by (instance) (rate(opensearch_threadpool_threads_count{job="opensearch",name=~"bulk|write",type="completed"}[5m]))': |
-        a{instance="o1:9200"} 100
-        a{instance="o2:9200"} 100
-      'sum by (instance) (rate(opensearch_threadpool_threads_count{job="opensearch",name=~"bulk|write",type="rejected"}[5m]))': |
-        a{instance="o1:9200"} 0
-        a{instance="o2:9200"} 0
+    series:
+      'opensearch_circuitbreaker_tripped_count{job="opensearch",instance="o1:9200",name="parent"}': 0x20
+      'opensearch_circuitbreaker_tripped_count{job="opensearch",instance="o2:9200",name="parent"}': 0x20
+      'opensearch_threadpool_threads_count{job="opensearch",instance="o1:9200",name="write",type="completed"}': 0+3000x20
+      'opensearch_threadpool_threads_count{job="opensearch",instance="o2:9200",name="write",type="completed"}': 0+3000x20
+      'opensearch_threadpool_threads_count{job="opensearch",instance="o1:9200",name="write",type="rejected"}': 0x20
+      'opensearch_threadpool_threads_count{job="opensearch",instance="o2:9200",name="write",type="rejected"}': 0x20
     expect: { opensearch-trends/breakers: warning, opensearch-trends/rejections: warning }
   outage, a breaker has tripped:
     parameters: *usual
@@ -70,51 +68,42 @@ tests:
     expect: { opensearch-trends/breakers: warning, opensearch-trends/breakers/o2: warning }
   everyday event, nothing is written:
     parameters: *usual
-    answer:
-      'max by (instance) (rate(opensearch_circuitbreaker_tripped_count{job="opensearch"}[5m]) * 300)': |
-        a{instance="o1:9200"} 0
-        a{instance="o2:9200"} 0
-        a{instance="o3:9200"} 0
-      'sum by (instance) (rate(opensearch_threadpool_threads_count{job="opensearch",name=~"bulk|write",type="completed"}[5m]))': |
-        a{instance="o1:9200"} 0
-        a{instance="o2:9200"} 0
-        a{instance="o3:9200"} 0
-      'sum by (instance) (rate(opensearch_threadpool_threads_count{job="opensearch",name=~"bulk|write",type="rejected"}[5m]))': |
-        a{instance="o1:9200"} 0
-        a{instance="o2:9200"} 0
-        a{instance="o3:9200"} 0
+    series:
+      'opensearch_circuitbreaker_tripped_count{job="opensearch",instance="o1:9200",name="parent"}': 0x20
+      'opensearch_circuitbreaker_tripped_count{job="opensearch",instance="o2:9200",name="parent"}': 0x20
+      'opensearch_circuitbreaker_tripped_count{job="opensearch",instance="o3:9200",name="parent"}': 0x20
+      'opensearch_threadpool_threads_count{job="opensearch",instance="o1:9200",name="write",type="completed"}': 0x20
+      'opensearch_threadpool_threads_count{job="opensearch",instance="o2:9200",name="write",type="completed"}': 0x20
+      'opensearch_threadpool_threads_count{job="opensearch",instance="o3:9200",name="write",type="completed"}': 0x20
+      'opensearch_threadpool_threads_count{job="opensearch",instance="o1:9200",name="write",type="rejected"}': 0x20
+      'opensearch_threadpool_threads_count{job="opensearch",instance="o2:9200",name="write",type="rejected"}': 0x20
+      'opensearch_threadpool_threads_count{job="opensearch",instance="o3:9200",name="write",type="rejected"}': 0x20
     expect: { cluster: healthy, opensearch-trends/rejections: healthy }
   5 % of the writes are turned away:
     parameters: *usual
-    answer:
-      'max by (instance) (rate(opensearch_circuitbreaker_tripped_count{job="opensearch"}[5m]) * 300)': |
-        a{instance="o1:9200"} 0
-        a{instance="o2:9200"} 0
-        a{instance="o3:9200"} 0
-      'sum by (instance) (rate(opensearch_threadpool_threads_count{job="opensearch",name=~"bulk|write",type="completed"}[5m]))': |
-        a{instance="o1:9200"} 100
-        a{instance="o2:9200"} 100
-        a{instance="o3:9200"} 100
-      'sum by (instance) (rate(opensearch_threadpool_threads_count{job="opensearch",name=~"bulk|write",type="rejected"}[5m]))': |
-        a{instance="o1:9200"} 5
-        a{instance="o2:9200"} 5
-        a{instance="o3:9200"} 5
+    series:
+      'opensearch_circuitbreaker_tripped_count{job="opensearch",instance="o1:9200",name="parent"}': 0x20
+      'opensearch_circuitbreaker_tripped_count{job="opensearch",instance="o2:9200",name="parent"}': 0x20
+      'opensearch_circuitbreaker_tripped_count{job="opensearch",instance="o3:9200",name="parent"}': 0x20
+      'opensearch_threadpool_threads_count{job="opensearch",instance="o1:9200",name="write",type="completed"}': 0+3000x20
+      'opensearch_threadpool_threads_count{job="opensearch",instance="o2:9200",name="write",type="completed"}': 0+3000x20
+      'opensearch_threadpool_threads_count{job="opensearch",instance="o3:9200",name="write",type="completed"}': 0+3000x20
+      'opensearch_threadpool_threads_count{job="opensearch",instance="o1:9200",name="write",type="rejected"}': 0+150x20
+      'opensearch_threadpool_threads_count{job="opensearch",instance="o2:9200",name="write",type="rejected"}': 0+150x20
+      'opensearch_threadpool_threads_count{job="opensearch",instance="o3:9200",name="write",type="rejected"}': 0+150x20
     expect: { opensearch-trends/rejections: healthy }
   outage, more than 5 % of the writes of one are turned away:
     parameters: *usual
-    answer:
-      'max by (instance) (rate(opensearch_circuitbreaker_tripped_count{job="opensearch"}[5m]) * 300)': |
-        a{instance="o1:9200"} 0
-        a{instance="o2:9200"} 0
-        a{instance="o3:9200"} 0
-      'sum by (instance) (rate(opensearch_threadpool_threads_count{job="opensearch",name=~"bulk|write",type="completed"}[5m]))': |
-        a{instance="o1:9200"} 100
-        a{instance="o2:9200"} 100
-        a{instance="o3:9200"} 100
-      'sum by (instance) (rate(opensearch_threadpool_threads_count{job="opensearch",name=~"bulk|write",type="rejected"}[5m]))': |
-        a{instance="o1:9200"} 0
-        a{instance="o2:9200"} 5.2
-        a{instance="o3:9200"} 0
+    series:
+      'opensearch_circuitbreaker_tripped_count{job="opensearch",instance="o1:9200",name="parent"}': 0x20
+      'opensearch_circuitbreaker_tripped_count{job="opensearch",instance="o2:9200",name="parent"}': 0x20
+      'opensearch_circuitbreaker_tripped_count{job="opensearch",instance="o3:9200",name="parent"}': 0x20
+      'opensearch_threadpool_threads_count{job="opensearch",instance="o1:9200",name="write",type="completed"}': 0+3000x20
+      'opensearch_threadpool_threads_count{job="opensearch",instance="o2:9200",name="write",type="completed"}': 0+3000x20
+      'opensearch_threadpool_threads_count{job="opensearch",instance="o3:9200",name="write",type="completed"}': 0+3000x20
+      'opensearch_threadpool_threads_count{job="opensearch",instance="o1:9200",name="write",type="rejected"}': 0x20
+      'opensearch_threadpool_threads_count{job="opensearch",instance="o2:9200",name="write",type="rejected"}': 0+156x20
+      'opensearch_threadpool_threads_count{job="opensearch",instance="o3:9200",name="write",type="rejected"}': 0x20
     expect: { opensearch-trends/rejections: warning, opensearch-trends/rejections/o2: warning }
   outage, writes are turned away for long:
     parameters: *usual
@@ -169,15 +158,13 @@ tests:
       - { at: 6m, expect: { opensearch-trends/shards: warning, opensearch-trends/waiting: warning, opensearch-trends/throttled: warning } }
   outage, one node rejects most of its writes:
     parameters: *usual
-    answer:
-      'sum by (instance) (rate(opensearch_threadpool_threads_count{job="opensearch",name=~"bulk|write",type="completed"}[5m]))': |
-        a{instance="o1:9200"} 100
-        a{instance="o2:9200"} 100
-        a{instance="o3:9200"} 100
-      'sum by (instance) (rate(opensearch_threadpool_threads_count{job="opensearch",name=~"bulk|write",type="rejected"}[5m]))': |
-        a{instance="o1:9200"} 0
-        a{instance="o2:9200"} 400
-        a{instance="o3:9200"} 0
+    series:
+      'opensearch_threadpool_threads_count{job="opensearch",instance="o1:9200",name="write",type="completed"}': 0+3000x20
+      'opensearch_threadpool_threads_count{job="opensearch",instance="o2:9200",name="write",type="completed"}': 0+3000x20
+      'opensearch_threadpool_threads_count{job="opensearch",instance="o3:9200",name="write",type="completed"}': 0+3000x20
+      'opensearch_threadpool_threads_count{job="opensearch",instance="o1:9200",name="write",type="rejected"}': 0x20
+      'opensearch_threadpool_threads_count{job="opensearch",instance="o2:9200",name="write",type="rejected"}': 0+12000x20
+      'opensearch_threadpool_threads_count{job="opensearch",instance="o3:9200",name="write",type="rejected"}': 0x20
     expect: { opensearch-trends/rejections: critical }
     service: { opensearch-trends: failing }
   everyday event, shards recover after a restart:

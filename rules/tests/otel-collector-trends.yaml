@@ -1,6 +1,7 @@
 # Trends of the OpenTelemetry Collector, three instances.
 panopticon-tests: 1
 rules: ../otel-collector-trends.yaml
+interval: 30s
 samples: |
   up{job="another",instance="o1:1"} 0
   up{job="otel-collector",instance="o1:8888"} 1
@@ -111,12 +112,102 @@ tests:
     expect: { otel-collector-trends/traces: critical, otel-collector-trends/metrics: critical, otel-collector-trends/logs: critical }
   outage, all instances are down:
     parameters: { otel_collectors: 3 }
-    answer: *named
+    series:
+      'otelcol_exporter_sent_spans{job="otel-collector",instance="o1:8888",exporter="otlp"}': 0+3000x20
+      'otelcol_exporter_sent_spans{job="otel-collector",instance="o2:8888",exporter="otlp"}': 0+3000x20
+      'otelcol_exporter_sent_spans{job="otel-collector",instance="o3:8888",exporter="otlp"}': 0+3000x20
+      'otelcol_exporter_send_failed_spans{job="otel-collector",instance="o1:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_send_failed_spans{job="otel-collector",instance="o2:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_send_failed_spans{job="otel-collector",instance="o3:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_enqueue_failed_spans{job="otel-collector",instance="o1:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_enqueue_failed_spans{job="otel-collector",instance="o2:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_enqueue_failed_spans{job="otel-collector",instance="o3:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_sent_metric_points{job="otel-collector",instance="o1:8888",exporter="otlp"}': 0+3000x20
+      'otelcol_exporter_sent_metric_points{job="otel-collector",instance="o2:8888",exporter="otlp"}': 0+3000x20
+      'otelcol_exporter_sent_metric_points{job="otel-collector",instance="o3:8888",exporter="otlp"}': 0+3000x20
+      'otelcol_exporter_send_failed_metric_points{job="otel-collector",instance="o1:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_send_failed_metric_points{job="otel-collector",instance="o2:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_send_failed_metric_points{job="otel-collector",instance="o3:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_enqueue_failed_metric_points{job="otel-collector",instance="o1:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_enqueue_failed_metric_points{job="otel-collector",instance="o2:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_enqueue_failed_metric_points{job="otel-collector",instance="o3:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_sent_log_records{job="otel-collector",instance="o1:8888",exporter="otlp"}': 0+3000x20
+      'otelcol_exporter_sent_log_records{job="otel-collector",instance="o2:8888",exporter="otlp"}': 0+3000x20
+      'otelcol_exporter_sent_log_records{job="otel-collector",instance="o3:8888",exporter="otlp"}': 0+3000x20
+      'otelcol_exporter_send_failed_log_records{job="otel-collector",instance="o1:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_send_failed_log_records{job="otel-collector",instance="o2:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_send_failed_log_records{job="otel-collector",instance="o3:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_enqueue_failed_log_records{job="otel-collector",instance="o1:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_enqueue_failed_log_records{job="otel-collector",instance="o2:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_enqueue_failed_log_records{job="otel-collector",instance="o3:8888",exporter="otlp"}': 0x20
+      'otelcol_receiver_refused_spans{job="otel-collector",instance="o1:8888",receiver="otlp",transport="grpc"}': 0x20
+      'otelcol_receiver_refused_spans{job="otel-collector",instance="o2:8888",receiver="otlp",transport="grpc"}': 0x20
+      'otelcol_receiver_refused_spans{job="otel-collector",instance="o3:8888",receiver="otlp",transport="grpc"}': 0x20
+      'otelcol_receiver_refused_metric_points{job="otel-collector",instance="o1:8888",receiver="otlp",transport="grpc"}': 0x20
+      'otelcol_receiver_refused_metric_points{job="otel-collector",instance="o2:8888",receiver="otlp",transport="grpc"}': 0x20
+      'otelcol_receiver_refused_metric_points{job="otel-collector",instance="o3:8888",receiver="otlp",transport="grpc"}': 0x20
+      'otelcol_receiver_refused_log_records{job="otel-collector",instance="o1:8888",receiver="otlp",transport="grpc"}': 0x20
+      'otelcol_receiver_refused_log_records{job="otel-collector",instance="o2:8888",receiver="otlp",transport="grpc"}': 0x20
+      'otelcol_receiver_refused_log_records{job="otel-collector",instance="o3:8888",receiver="otlp",transport="grpc"}': 0x20
+      'otelcol_receiver_accepted_spans{job="otel-collector",instance="o1:8888",receiver="otlp",transport="grpc"}': 0+3000x20
+      'otelcol_receiver_accepted_spans{job="otel-collector",instance="o2:8888",receiver="otlp",transport="grpc"}': 0+3000x20
+      'otelcol_receiver_accepted_spans{job="otel-collector",instance="o3:8888",receiver="otlp",transport="grpc"}': 0+3000x20
+      'otelcol_receiver_accepted_metric_points{job="otel-collector",instance="o1:8888",receiver="otlp",transport="grpc"}': 0+3000x20
+      'otelcol_receiver_accepted_metric_points{job="otel-collector",instance="o2:8888",receiver="otlp",transport="grpc"}': 0+3000x20
+      'otelcol_receiver_accepted_metric_points{job="otel-collector",instance="o3:8888",receiver="otlp",transport="grpc"}': 0+3000x20
+      'otelcol_receiver_accepted_log_records{job="otel-collector",instance="o1:8888",receiver="otlp",transport="grpc"}': 0+3000x20
+      'otelcol_receiver_accepted_log_records{job="otel-collector",instance="o2:8888",receiver="otlp",transport="grpc"}': 0+3000x20
+      'otelcol_receiver_accepted_log_records{job="otel-collector",instance="o3:8888",receiver="otlp",transport="grpc"}': 0+3000x20
     set: { up: 0 }
     expect: { otel-collector-trends/traces: critical, otel-collector-trends/metrics: critical, otel-collector-trends/logs: critical, otel-collector-trends/refused: critical }
   one instance is down:
     parameters: { otel_collectors: 3 }
-    answer: *named
+    series:
+      'otelcol_exporter_sent_spans{job="otel-collector",instance="o1:8888",exporter="otlp"}': 0+3000x20
+      'otelcol_exporter_sent_spans{job="otel-collector",instance="o2:8888",exporter="otlp"}': 0+3000x20
+      'otelcol_exporter_sent_spans{job="otel-collector",instance="o3:8888",exporter="otlp"}': 0+3000x20
+      'otelcol_exporter_send_failed_spans{job="otel-collector",instance="o1:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_send_failed_spans{job="otel-collector",instance="o2:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_send_failed_spans{job="otel-collector",instance="o3:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_enqueue_failed_spans{job="otel-collector",instance="o1:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_enqueue_failed_spans{job="otel-collector",instance="o2:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_enqueue_failed_spans{job="otel-collector",instance="o3:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_sent_metric_points{job="otel-collector",instance="o1:8888",exporter="otlp"}': 0+3000x20
+      'otelcol_exporter_sent_metric_points{job="otel-collector",instance="o2:8888",exporter="otlp"}': 0+3000x20
+      'otelcol_exporter_sent_metric_points{job="otel-collector",instance="o3:8888",exporter="otlp"}': 0+3000x20
+      'otelcol_exporter_send_failed_metric_points{job="otel-collector",instance="o1:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_send_failed_metric_points{job="otel-collector",instance="o2:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_send_failed_metric_points{job="otel-collector",instance="o3:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_enqueue_failed_metric_points{job="otel-collector",instance="o1:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_enqueue_failed_metric_points{job="otel-collector",instance="o2:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_enqueue_failed_metric_points{job="otel-collector",instance="o3:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_sent_log_records{job="otel-collector",instance="o1:8888",exporter="otlp"}': 0+3000x20
+      'otelcol_exporter_sent_log_records{job="otel-collector",instance="o2:8888",exporter="otlp"}': 0+3000x20
+      'otelcol_exporter_sent_log_records{job="otel-collector",instance="o3:8888",exporter="otlp"}': 0+3000x20
+      'otelcol_exporter_send_failed_log_records{job="otel-collector",instance="o1:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_send_failed_log_records{job="otel-collector",instance="o2:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_send_failed_log_records{job="otel-collector",instance="o3:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_enqueue_failed_log_records{job="otel-collector",instance="o1:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_enqueue_failed_log_records{job="otel-collector",instance="o2:8888",exporter="otlp"}': 0x20
+      'otelcol_exporter_enqueue_failed_log_records{job="otel-collector",instance="o3:8888",exporter="otlp"}': 0x20
+      'otelcol_receiver_refused_spans{job="otel-collector",instance="o1:8888",receiver="otlp",transport="grpc"}': 0x20
+      'otelcol_receiver_refused_spans{job="otel-collector",instance="o2:8888",receiver="otlp",transport="grpc"}': 0x20
+      'otelcol_receiver_refused_spans{job="otel-collector",instance="o3:8888",receiver="otlp",transport="grpc"}': 0x20
+      'otelcol_receiver_refused_metric_points{job="otel-collector",instance="o1:8888",receiver="otlp",transport="grpc"}': 0x20
+      'otelcol_receiver_refused_metric_points{job="otel-collector",instance="o2:8888",receiver="otlp",transport="grpc"}': 0x20
+      'otelcol_receiver_refused_metric_points{job="otel-collector",instance="o3:8888",receiver="otlp",transport="grpc"}': 0x20
+      'otelcol_receiver_refused_log_records{job="otel-collector",instance="o1:8888",receiver="otlp",transport="grpc"}': 0x20
+      'otelcol_receiver_refused_log_records{job="otel-collector",instance="o2:8888",receiver="otlp",transport="grpc"}': 0x20
+      'otelcol_receiver_refused_log_records{job="otel-collector",instance="o3:8888",receiver="otlp",transport="grpc"}': 0x20
+      'otelcol_receiver_accepted_spans{job="otel-collector",instance="o1:8888",receiver="otlp",transport="grpc"}': 0+3000x20
+      'otelcol_receiver_accepted_spans{job="otel-collector",instance="o2:8888",receiver="otlp",transport="grpc"}': 0+3000x20
+      'otelcol_receiver_accepted_spans{job="otel-collector",instance="o3:8888",receiver="otlp",transport="grpc"}': 0+3000x20
+      'otelcol_receiver_accepted_metric_points{job="otel-collector",instance="o1:8888",receiver="otlp",transport="grpc"}': 0+3000x20
+      'otelcol_receiver_accepted_metric_points{job="otel-collector",instance="o2:8888",receiver="otlp",transport="grpc"}': 0+3000x20
+      'otelcol_receiver_accepted_metric_points{job="otel-collector",instance="o3:8888",receiver="otlp",transport="grpc"}': 0+3000x20
+      'otelcol_receiver_accepted_log_records{job="otel-collector",instance="o1:8888",receiver="otlp",transport="grpc"}': 0+3000x20
+      'otelcol_receiver_accepted_log_records{job="otel-collector",instance="o2:8888",receiver="otlp",transport="grpc"}': 0+3000x20
+      'otelcol_receiver_accepted_log_records{job="otel-collector",instance="o3:8888",receiver="otlp",transport="grpc"}': 0+3000x20
     set: { 'up{instance="o1:8888"}': 0 }
     expect: { otel-collector-trends/traces: warning, otel-collector-trends/metrics: warning, otel-collector-trends/logs: warning, otel-collector-trends/refused: warning, otel-collector-trends/refused/o1: silent }
   1 % is lost:

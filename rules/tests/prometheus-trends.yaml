@@ -1,6 +1,7 @@
-# Prometheus trends, two servers. Samples answer none of its queries.
+# Prometheus trends, two servers.
 panopticon-tests: 1
 rules: ../prometheus-trends.yaml
+interval: 30s
 samples: |
   up{job="prometheus",instance="p1:9090"} 1
 tests:
@@ -56,17 +57,15 @@ tests:
     expect: { cluster: healthy }
   one has no samples:
     parameters: *usual
-    answer:
-      'rate(prometheus_tsdb_head_samples_appended_total{job="prometheus"}[5m])': |
-        a{instance="p1:9090"} 0
-        a{instance="p2:9090"} 1000
+    series:
+      'prometheus_tsdb_head_samples_appended_total{job="prometheus",instance="p1:9090",type="float"}': 0x20
+      'prometheus_tsdb_head_samples_appended_total{job="prometheus",instance="p2:9090",type="float"}': 0+30000x20
     expect: { prometheus-trends/ingesting: warning }
   outage, none has samples:
     parameters: *usual
-    answer:
-      'rate(prometheus_tsdb_head_samples_appended_total{job="prometheus"}[5m])': |
-        a{instance="p1:9090"} 0
-        a{instance="p2:9090"} 0
+    series:
+      'prometheus_tsdb_head_samples_appended_total{job="prometheus",instance="p1:9090",type="float"}': 0x20
+      'prometheus_tsdb_head_samples_appended_total{job="prometheus",instance="p2:9090",type="float"}': 0x20
     expect: { prometheus-trends/ingesting: critical }
   one sample in a long time:
     parameters: *usual
@@ -286,13 +285,11 @@ tests:
         a{instance="p1:9090",rule_group="bad"} 3
     expect: { prometheus-trends/ingesting: healthy, prometheus-trends/rules: critical }
   no group of rules fails, and samples are of two types:
-    answer:
-      'rate(prometheus_tsdb_head_samples_appended_total{job="prometheus"}[5m])': |
-        a{instance="p1:9090",type="float"} 100
-        a{instance="p1:9090",type="histogram"} 0
-      'rate(prometheus_rule_evaluation_failures_total{job="prometheus"}[5m]) * 300': |
-        a{instance="p1:9090",rule_group="good"} 0
-        a{instance="p1:9090",rule_group="better"} 0
+    series:
+      'prometheus_tsdb_head_samples_appended_total{job="prometheus",instance="p1:9090",type="float"}': 0+3000x20
+      'prometheus_tsdb_head_samples_appended_total{job="prometheus",instance="p1:9090",type="histogram"}': 0x20
+      'prometheus_rule_evaluation_failures_total{job="prometheus",instance="p1:9090",rule_group="good"}': 0x20
+      'prometheus_rule_evaluation_failures_total{job="prometheus",instance="p1:9090",rule_group="better"}': 0x20
     expect: { prometheus-trends/rules: healthy }
   everyday event, an Alertmanager restarts:
     parameters: *usual

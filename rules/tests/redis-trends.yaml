@@ -1,6 +1,7 @@
 # Redis trends, three servers. It is 1798000000; the last snapshot of each was an hour ago.
 panopticon-tests: 1
 rules: ../redis-trends.yaml
+interval: 30s
 samples: |
   redis_connected_clients{job="redis",instance="r1:9121"} 10
   redis_config_maxclients{job="redis",instance="r1:9121"} 100
@@ -92,11 +93,10 @@ tests:
     expect: { redis-trends: warning, redis-trends/snapshots: warning }
   five clients a minute are turned away:
     parameters: *usual
-    answer:
-      '60 * rate(redis_rejected_connections_total{job="redis"}[5m])': |
-        a{instance="r1:9121"} 5
-        a{instance="r2:9121"} 5
-        a{instance="r3:9121"} 5
+    series:
+      'redis_rejected_connections_total{job="redis",instance="r1:9121"}': 0+2.5x20
+      'redis_rejected_connections_total{job="redis",instance="r2:9121"}': 0+2.5x20
+      'redis_rejected_connections_total{job="redis",instance="r3:9121"}': 0+2.5x20
     expect: { redis-trends/rejected: healthy }
   more clients of one server are turned away:
     parameters: *usual
@@ -108,38 +108,34 @@ tests:
     expect: { redis-trends/rejected: warning, redis-trends/rejected/r1: warning }
   90 % of the clients:
     parameters: *usual
-    answer:
-      '60 * rate(redis_rejected_connections_total{job="redis"}[5m])': |
-        a{instance="r1:9121"} 0
-        a{instance="r2:9121"} 0
-        a{instance="r3:9121"} 0
+    series:
+      'redis_rejected_connections_total{job="redis",instance="r1:9121"}': 0x20
+      'redis_rejected_connections_total{job="redis",instance="r2:9121"}': 0x20
+      'redis_rejected_connections_total{job="redis",instance="r3:9121"}': 0x20
     set: { redis_connected_clients: 90 }
     expect: { redis-trends/clients: healthy }
   91 % of the clients of one server:
     parameters: *usual
-    answer:
-      '60 * rate(redis_rejected_connections_total{job="redis"}[5m])': |
-        a{instance="r1:9121"} 0
-        a{instance="r2:9121"} 0
-        a{instance="r3:9121"} 0
+    series:
+      'redis_rejected_connections_total{job="redis",instance="r1:9121"}': 0x20
+      'redis_rejected_connections_total{job="redis",instance="r2:9121"}': 0x20
+      'redis_rejected_connections_total{job="redis",instance="r3:9121"}': 0x20
     set: { 'redis_connected_clients{instance="r2:9121"}': 91 }
     expect: { redis-trends/clients: warning, redis-trends/clients/r2: warning }
   the last free connection:
     parameters: *usual
-    answer:
-      '60 * rate(redis_rejected_connections_total{job="redis"}[5m])': |
-        a{instance="r1:9121"} 0
-        a{instance="r2:9121"} 0
-        a{instance="r3:9121"} 0
+    series:
+      'redis_rejected_connections_total{job="redis",instance="r1:9121"}': 0x20
+      'redis_rejected_connections_total{job="redis",instance="r2:9121"}': 0x20
+      'redis_rejected_connections_total{job="redis",instance="r3:9121"}': 0x20
     set: { 'redis_connected_clients{instance="r2:9121"}': 99 }
     expect: { redis-trends/clients: warning }
   outage, a server that refuses clients:
     parameters: *usual
-    answer:
-      '60 * rate(redis_rejected_connections_total{job="redis"}[5m])': |
-        a{instance="r1:9121"} 0
-        a{instance="r2:9121"} 0
-        a{instance="r3:9121"} 0
+    series:
+      'redis_rejected_connections_total{job="redis",instance="r1:9121"}': 0x20
+      'redis_rejected_connections_total{job="redis",instance="r2:9121"}': 0x20
+      'redis_rejected_connections_total{job="redis",instance="r3:9121"}': 0x20
     set: { 'redis_connected_clients{instance="r2:9121"}': 100 }
     expect: { redis-trends: critical, redis-trends/clients: critical, redis-trends/clients/r2: critical }
   a managed service, which forbids the command CONFIG:

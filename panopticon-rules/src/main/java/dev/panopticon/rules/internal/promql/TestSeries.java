@@ -11,6 +11,8 @@ import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.RecordedSamples;
+import dev.panopticon.core.sample.Replicas;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
@@ -45,6 +47,9 @@ public final class TestSeries {
 
   private final List<Edit> edits;
 
+  /** The servers that have stored the series, if a label tells several apart. */
+  private final Replicas replicas;
+
   /** Many tests share the series of their file, but each needs a store of its own. */
   private SoftReference<@Nullable SeriesStore> store = new SoftReference<>(null);
 
@@ -70,6 +75,8 @@ public final class TestSeries {
     this.written = written;
     this.length = length;
     this.edits = edits;
+    List<Sample> oneOfEach = written.keySet().stream().map(series -> Sample.of(series, 1)).toList();
+    this.replicas = RecordedSamples.of(oneOfEach, START).fetch(List.of()).replicas();
   }
 
   /** Returns the time between two scrapes. */
@@ -127,7 +134,7 @@ public final class TestSeries {
     for (Query query : queries) {
       answers.computeIfAbsent(query, first -> answer(query, series, at));
     }
-    return new Snapshot(at, answers);
+    return new Snapshot(at, answers, List.of(), replicas);
   }
 
   private static Answer answer(Query query, SeriesStore series, Instant at) {
