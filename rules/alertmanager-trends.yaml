@@ -1,5 +1,4 @@
-# Trends of Alertmanager 0.16 or newer that only a Prometheus server can compute. Use it with
-# alertmanager.yaml.
+# Trends of Alertmanager 0.16 or newer. Use it with alertmanager.yaml.
 panopticon: 1
 component: alertmanager-trends
 adaptable: true

@@ -1,5 +1,5 @@
-# Stuck rollouts of Argo CD, which only a Prometheus server can compute. Use it with argo-cd.yaml. The query times each
-# application by itself, so rollouts that overlap do not add up. One healthy scrape starts an application's time anew.
+# Stuck rollouts of Argo CD. Use it with argo-cd.yaml. The query times each application by itself, so rollouts that
+# overlap do not add up. One healthy scrape starts an application's time anew.
 panopticon: 1
 component: argo-cd-trends
 adaptable: true

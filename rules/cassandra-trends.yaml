@@ -1,5 +1,4 @@
-# Trends of Cassandra that only a Prometheus server can compute, with Instaclustr's cassandra-exporter
-# 0.9.7 or newer. Use it with cassandra.yaml.
+# Trends of Cassandra, with Instaclustr's cassandra-exporter 0.9.7 or newer. Use it with cassandra.yaml.
 panopticon: 1
 component: cassandra-trends
 adaptable: true

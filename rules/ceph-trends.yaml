@@ -1,5 +1,4 @@
-# Freshness of the metrics of Ceph Pacific (16.2.7) or newer, which only a Prometheus server can compute.
-# Use it with ceph.yaml.
+# Freshness of the metrics of Ceph Pacific (16.2.7) or newer. Use it with ceph.yaml.
 panopticon: 1
 component: ceph-trends
 adaptable: true

@@ -1,4 +1,4 @@
-# Inserts that ClickHouse refuses, which only a Prometheus server can compute. Use it with clickhouse.yaml.
+# Inserts that ClickHouse refuses. Use it with clickhouse.yaml.
 panopticon: 1
 component: clickhouse-trends
 adaptable: true

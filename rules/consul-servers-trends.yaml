@@ -1,4 +1,4 @@
-# The commit time and certificates of Consul, which need a Prometheus server. Use it with consul-servers.yaml.
+# The commit time and certificates of Consul. Use it with consul-servers.yaml.
 panopticon: 1
 component: consul-servers-trends
 adaptable: true

@@ -1,5 +1,5 @@
-# Forwarded queries of CoreDNS 1.7 or newer, which only a Prometheus server can compute. Use it with
-# coredns.yaml where the forward plugin is enabled. Newer metric names come first.
+# Forwarded queries of CoreDNS 1.7 or newer. Use it with coredns.yaml where the forward plugin is enabled. Newer metric
+# names come first.
 panopticon: 1
 component: coredns-forward-trends
 adaptable: true

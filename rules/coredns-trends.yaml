@@ -1,4 +1,4 @@
-# Trends of CoreDNS 1.7 or newer that only a Prometheus server can compute. Use it with coredns.yaml.
+# Trends of CoreDNS 1.7 or newer. Use it with coredns.yaml.
 panopticon: 1
 component: coredns-trends
 adaptable: true

@@ -1,5 +1,4 @@
-# Trends of Elasticsearch that only a Prometheus server can compute, with elasticsearch_exporter 1.1 or
-# newer. Use it with elasticsearch.yaml.
+# Trends of Elasticsearch, with elasticsearch_exporter 1.1 or newer. Use it with elasticsearch.yaml.
 panopticon: 1
 component: elasticsearch-trends
 adaptable: true

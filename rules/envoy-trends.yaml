@@ -1,5 +1,5 @@
-# Trends of Envoy that only a Prometheus server can compute. Use it with envoy.yaml.
-# One cluster that hangs until its clients give up looks healthy while others answer on the same listener.
+# Trends of Envoy. Use it with envoy.yaml. One cluster that hangs until its clients give up looks healthy while others
+# answer on the same listener.
 panopticon: 1
 component: envoy-trends
 adaptable: true

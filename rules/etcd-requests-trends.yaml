@@ -1,5 +1,4 @@
-# Requests to etcd 3.5 or newer, and the growth of its database, which only a Prometheus server can
-# compute. Use it with etcd.yaml.
+# Requests to etcd 3.5 or newer, and the growth of its database. Use it with etcd.yaml.
 panopticon: 1
 component: etcd-requests-trends
 adaptable: true

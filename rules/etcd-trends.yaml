@@ -1,6 +1,6 @@
-# Trends of etcd 3.4 or newer that only a Prometheus server can compute. Use it with etcd.yaml. Latencies
-# are queried as the share of fast operations, at bounds of etcd's own histograms: like a quantile, a
-# share can express "99 % within that time", and it also has a value when nothing happened.
+# Trends of etcd 3.4 or newer. Use it with etcd.yaml. Latencies are queried as the share of fast operations, at bounds
+# of etcd's own histograms: like a quantile, a share can express "99 % within that time", and it also has a value when
+# nothing happened.
 panopticon: 1
 component: etcd-trends
 adaptable: true

@@ -1,6 +1,5 @@
-# etcd 3.4 to 3.7 through its own /metrics, and the database size of 3.3. Plain selectors only: works with
-# Prometheus, scrapes and recorded samples. Trends that only Prometheus can compute (latencies, failed
-# proposals) are in etcd-trends.yaml.
+# etcd 3.4 to 3.7 through its own /metrics, and the database size of 3.3. Plain selectors only: works with Prometheus,
+# scrapes and recorded samples. Trends (latencies, failed proposals) are in etcd-trends.yaml.
 panopticon: 1
 component: etcd
 adaptable: true

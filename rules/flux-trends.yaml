@@ -1,5 +1,5 @@
-# Stuck resources of Flux 2, which only a Prometheus server can compute. Use it with flux.yaml. The query times each
-# resource by itself, so reconciliations that overlap do not add up.
+# Stuck resources of Flux 2. Use it with flux.yaml. The query times each resource by itself, so reconciliations that
+# overlap do not add up.
 panopticon: 1
 component: flux-trends
 adaptable: true

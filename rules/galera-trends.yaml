@@ -1,5 +1,4 @@
-# How long flow control stops the writes of a Galera cluster, which only a Prometheus server can compute, with
-# mysqld_exporter. Use it with galera.yaml.
+# How long flow control stops the writes of a Galera cluster, with mysqld_exporter. Use it with galera.yaml.
 panopticon: 1
 component: galera-trends
 adaptable: true

@@ -1,5 +1,5 @@
-# Trends of HAProxy that only a Prometheus server can compute. Use it with haproxy.yaml.
-# Give each public frontend a default_backend: without one, requests for unknown hosts count as failures.
+# Trends of HAProxy. Use it with haproxy.yaml. Give each public frontend a default_backend: without one, requests for
+# unknown hosts count as failures.
 panopticon: 1
 component: haproxy-trends
 adaptable: true

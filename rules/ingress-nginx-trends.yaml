@@ -1,6 +1,6 @@
-# Trends of ingress-nginx that only a Prometheus server can compute. Use it with ingress-nginx.yaml.
-# By default, the controller counts only requests for hosts that an ingress names exactly. An ingress with a wildcard
-# host, or with none, looks healthy whatever it answers: run the controller with --metrics-per-host=false.
+# Trends of ingress-nginx. Use it with ingress-nginx.yaml. By default, the controller counts only requests for hosts
+# that an ingress names exactly. An ingress with a wildcard host, or with none, looks healthy whatever it answers: run
+# the controller with --metrics-per-host=false.
 panopticon: 1
 component: ingress-nginx-trends
 adaptable: true

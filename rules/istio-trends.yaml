@@ -1,5 +1,5 @@
-# Trends of Istio with sidecars that only a Prometheus server can compute. Use it with istio.yaml.
-# A rejected configuration is a warning for half an hour: the counter does not tell whether it has been mended.
+# Trends of Istio with sidecars. Use it with istio.yaml. A rejected configuration is a warning for half an hour: the
+# counter does not tell whether it has been mended.
 panopticon: 1
 component: istio-trends
 adaptable: true

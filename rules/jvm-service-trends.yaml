@@ -1,6 +1,5 @@
-# Failed and slow HTTP requests of a service on the JVM, which only a Prometheus server can compute, through
-# Micrometer's http.server.requests (Spring Boot, Quarkus, Micronaut). Use it with jvm-service.yaml, and
-# include it once per service, too.
+# Failed and slow HTTP requests of a service on the JVM, through Micrometer's http.server.requests (Spring Boot,
+# Quarkus, Micronaut). Use it with jvm-service.yaml, and include it once per service, too.
 panopticon: 1
 component: jvm-service-trends
 adaptable: true

@@ -1,8 +1,7 @@
-# Any service on the JVM that exposes metrics through Micrometer's Prometheus registry (JVM and file
-# descriptor metrics, as in Spring Boot and Quarkus) or the Prometheus Java client 0.x or 1.x (JvmMetrics,
-# hotspot). Include it once per service: `{ file: jvm-service.yaml, as: shop, with: { service_job: shop,
-# service_instances: 3 } }`. Plain selectors only. The share of requests that fail is in
-# jvm-service-trends.yaml, because only Prometheus can compute it.
+# Any service on the JVM that exposes metrics through Micrometer's Prometheus registry (JVM and file descriptor metrics,
+# as in Spring Boot and Quarkus) or the Prometheus Java client 0.x or 1.x (JvmMetrics, hotspot). Include it once per
+# service: `{ file: jvm-service.yaml, as: shop, with: { service_job: shop, service_instances: 3 } }`. Plain selectors
+# only. The share of requests that fail is in jvm-service-trends.yaml, because it needs several scrapes.
 panopticon: 1
 component: jvm-service
 adaptable: true

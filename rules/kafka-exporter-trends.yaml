@@ -1,5 +1,5 @@
-# Progress of Kafka's consumer groups, which only a Prometheus server can compute, through kafka_exporter (danielqsj).
-# Use it with kafka-exporter.yaml. It also sees the sink connectors of Kafka Connect, as the groups connect-NAME.
+# Progress of Kafka's consumer groups, through kafka_exporter (danielqsj). Use it with kafka-exporter.yaml. It also sees
+# the sink connectors of Kafka Connect, as the groups connect-NAME.
 panopticon: 1
 component: kafka-exporter-trends
 adaptable: true

@@ -1,4 +1,4 @@
-# Trends of Keycloak that only a Prometheus server can compute. Use it with keycloak.yaml.
+# Trends of Keycloak. Use it with keycloak.yaml.
 panopticon: 1
 component: keycloak-trends
 adaptable: true

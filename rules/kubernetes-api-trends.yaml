@@ -1,5 +1,5 @@
-# Trends of the API of Kubernetes 1.17 or newer that only a Prometheus server can compute: certificates,
-# failed requests, aggregated APIs and dropped requests. Use it with kubernetes-trends.yaml.
+# Trends of the API of Kubernetes 1.17 or newer: certificates, failed requests, aggregated APIs and dropped requests.
+# Use it with kubernetes-trends.yaml.
 panopticon: 1
 component: kubernetes-api-trends
 adaptable: true

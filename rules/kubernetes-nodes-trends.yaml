@@ -1,5 +1,5 @@
-# Nodes and stateful sets of Kubernetes 1.17 or newer, through kubelets and kube-state-metrics 2.0 or
-# newer, as only a Prometheus server can compute them. Use it with kubernetes.yaml.
+# Nodes and stateful sets of Kubernetes 1.17 or newer, through kubelets and kube-state-metrics 2.0 or newer. Use it with
+# kubernetes.yaml.
 panopticon: 1
 component: kubernetes-nodes-trends
 adaptable: true

@@ -1,5 +1,4 @@
-# Trends of the API servers of Kubernetes 1.17 or newer that only a Prometheus server can compute. Use it
-# with kubernetes.yaml.
+# Trends of the API servers of Kubernetes 1.17 or newer. Use it with kubernetes.yaml.
 panopticon: 1
 component: kubernetes-trends
 adaptable: true

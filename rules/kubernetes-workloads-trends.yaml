@@ -1,6 +1,6 @@
-# Crash loops, pending pods, jobs and filling volumes, which only a Prometheus server can compute. Use it with
-# kubernetes-workloads.yaml. Each query returns the objects in trouble and has its own hold time, so pods that restart
-# one after the other do not add up. It also returns 0 for each namespace: only a dead exporter gives no sample.
+# Crash loops, pending pods, jobs and filling volumes. Use it with kubernetes-workloads.yaml. Each query returns the
+# objects in trouble and has its own hold time, so pods that restart one after the other do not add up. It also returns
+# 0 for each namespace: only a dead exporter gives no sample.
 panopticon: 1
 component: kubernetes-workloads-trends
 adaptable: true

@@ -1,6 +1,5 @@
-# Resource pressure and failures on Linux machines, through node exporter, as only a Prometheus server
-# can compute them. Use it with linux-host.yaml. What a machine does not have (RAIDs, systemd, connection
-# tracking) is not rated there.
+# Resource pressure and failures on Linux machines, through node exporter. Use it with linux-host.yaml. What a machine
+# does not have (RAIDs, systemd, connection tracking) is not rated there.
 panopticon: 1
 component: linux-host-pressure-trends
 adaptable: true

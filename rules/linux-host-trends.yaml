@@ -1,5 +1,5 @@
-# Trends of Linux machines that only a Prometheus server can compute, through node exporter. Use it with
-# linux-host.yaml. (host.yaml also rates the load per core, with the cores that cAdvisor counts.)
+# Trends of Linux machines, through node exporter. Use it with linux-host.yaml. (host.yaml also rates the load per core,
+# with the cores that cAdvisor counts.)
 panopticon: 1
 component: linux-host-trends
 adaptable: true

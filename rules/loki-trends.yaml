@@ -1,4 +1,4 @@
-# Requests and storage of Loki, which only a Prometheus server can compute. Use it with loki.yaml.
+# Requests and storage of Loki. Use it with loki.yaml.
 panopticon: 1
 component: loki-trends
 adaptable: true

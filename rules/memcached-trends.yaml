@@ -1,5 +1,4 @@
-# What Memcached refuses, which only a Prometheus server can compute, with memcached_exporter. Use it with
-# memcached.yaml.
+# What Memcached refuses, with memcached_exporter. Use it with memcached.yaml.
 panopticon: 1
 component: memcached-trends
 adaptable: true

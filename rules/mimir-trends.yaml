@@ -1,5 +1,5 @@
-# Failed requests, refused samples and waiting queries of one part of Grafana Mimir, which only a Prometheus server can
-# compute. Use it with mimir.yaml, and include it once for each part, too.
+# Failed requests, refused samples and waiting queries of one part of Grafana Mimir. Use it with mimir.yaml, and include
+# it once for each part, too.
 panopticon: 1
 component: mimir-trends
 adaptable: true

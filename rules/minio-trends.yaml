@@ -1,6 +1,6 @@
-# Requests of MinIO to its key server, which only a Prometheus server can rate. Use it with minio.yaml, and scrape
-# each node: a node counts only its own requests. While no encrypted object is read or written, a lost key server is
-# not seen, unless something calls /minio/health/ready. Before release 2024-05-10, `keys` in minio.yaml sees it.
+# Requests of MinIO to its key server. Use it with minio.yaml, and scrape each node: a node counts only its own
+# requests. While no encrypted object is read or written, a lost key server is not seen, unless something calls
+# /minio/health/ready. Before release 2024-05-10, `keys` in minio.yaml sees it.
 panopticon: 1
 component: minio-trends
 adaptable: true

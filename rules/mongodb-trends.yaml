@@ -1,5 +1,4 @@
-# Elections of MongoDB, which only a Prometheus server can count, with Percona's mongodb_exporter. Use it with
-# mongodb.yaml.
+# Elections of MongoDB, with Percona's mongodb_exporter. Use it with mongodb.yaml.
 panopticon: 1
 component: mongodb-trends
 adaptable: true

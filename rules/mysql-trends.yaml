@@ -1,4 +1,4 @@
-# Statements of MySQL or MariaDB that do not finish, which only a Prometheus server can compute. Use it with mysql.yaml.
+# Statements of MySQL or MariaDB that do not finish. Use it with mysql.yaml.
 panopticon: 1
 component: mysql-trends
 adaptable: true

@@ -1,5 +1,5 @@
-# Progress of JetStream's consumers, which only a Prometheus server can compute, through prometheus-nats-exporter with
-# the flag -jsz=all. Use it with nats-jetstream.yaml.
+# Progress of JetStream's consumers, through prometheus-nats-exporter with the flag -jsz=all. Use it with
+# nats-jetstream.yaml.
 panopticon: 1
 component: nats-jetstream-trends
 adaptable: true

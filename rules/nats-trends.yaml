@@ -1,5 +1,4 @@
-# Slow clients of NATS, which only a Prometheus server can compute, through prometheus-nats-exporter with the flag
-# -varz. Use it with nats.yaml.
+# Slow clients of NATS, through prometheus-nats-exporter with the flag -varz. Use it with nats.yaml.
 panopticon: 1
 component: nats-trends
 adaptable: true

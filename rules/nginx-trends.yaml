@@ -1,5 +1,5 @@
-# Trends of nginx that only a Prometheus server can compute, from the status page stub_status. Use it with nginx.yaml.
-# A proxy that accepts a client, and then has no connection left for the upstream, fails the request unnoticed.
+# Trends of nginx, from the status page stub_status. Use it with nginx.yaml. A proxy that accepts a client, and then has
+# no connection left for the upstream, fails the request unnoticed.
 panopticon: 1
 component: nginx-trends
 adaptable: true

@@ -1,5 +1,4 @@
-# Trends of OpenSearch 1.x to 3.x that only a Prometheus server can compute, through its
-# prometheus-exporter plugin. Use it with opensearch.yaml.
+# Trends of OpenSearch 1.x to 3.x, through its prometheus-exporter plugin. Use it with opensearch.yaml.
 panopticon: 1
 component: opensearch-trends
 adaptable: true

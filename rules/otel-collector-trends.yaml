@@ -1,5 +1,4 @@
-# Lost and refused data of the OpenTelemetry Collector, which only a Prometheus server can compute. Use it with
-# otel-collector.yaml.
+# Lost and refused data of the OpenTelemetry Collector. Use it with otel-collector.yaml.
 panopticon: 1
 component: otel-collector-trends
 adaptable: true

@@ -1,5 +1,5 @@
-# OpenTelemetry Collector through its own metrics (port 8888). Plain selectors only. Lost and refused data is
-# in otel-collector-trends.yaml, because only Prometheus can compute it.
+# OpenTelemetry Collector through its own metrics (port 8888). Plain selectors only. Lost and refused data is in
+# otel-collector-trends.yaml, because it needs several scrapes.
 panopticon: 1
 component: otel-collector
 adaptable: true

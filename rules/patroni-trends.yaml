@@ -1,4 +1,4 @@
-# Trends of Patroni that only a Prometheus server can compute. Use it with patroni.yaml.
+# Trends of Patroni. Use it with patroni.yaml.
 panopticon: 1
 component: patroni-trends
 adaptable: true

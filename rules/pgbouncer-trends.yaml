@@ -1,5 +1,5 @@
-# Whether transactions get through PgBouncer, which only a Prometheus server can compute, with pgbouncer_exporter
-# (prometheus-community). Use it with pgbouncer.yaml.
+# Whether transactions get through PgBouncer, with pgbouncer_exporter (prometheus-community). Use it with
+# pgbouncer.yaml.
 panopticon: 1
 component: pgbouncer-trends
 adaptable: true

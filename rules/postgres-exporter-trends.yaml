@@ -1,4 +1,4 @@
-# Statements of PostgreSQL that do not finish, which only a Prometheus server can compute. Use it with postgres-exporter.yaml.
+# Statements of PostgreSQL that do not finish. Use it with postgres-exporter.yaml.
 panopticon: 1
 component: postgres-exporter-trends
 adaptable: true

@@ -1,6 +1,5 @@
-# The data flow through Prometheus 2.28 or newer, from service discovery to remote write, which only
-# Prometheus itself can compute. Use it with prometheus.yaml. Without remote write or service discovery
-# there are no series for them, and their checks are healthy.
+# The data flow through Prometheus 2.28 or newer, from service discovery to remote write. Use it with prometheus.yaml.
+# Without remote write or service discovery there are no series for them, and their checks are healthy.
 panopticon: 1
 component: prometheus-flow-trends
 adaptable: true

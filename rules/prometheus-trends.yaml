@@ -1,5 +1,4 @@
-# Trends of Prometheus 2.x or 3.x that only Prometheus itself can compute. Use it with prometheus.yaml,
-# but not for agents: they evaluate nothing.
+# Trends of Prometheus 2.x or 3.x. Use it with prometheus.yaml, but not for agents: they evaluate nothing.
 panopticon: 1
 component: prometheus-trends
 adaptable: true

@@ -1,6 +1,6 @@
-# Prometheus 2.x or 3.x through its own /metrics. Plain selectors only; what only Prometheus itself can
-# compute (failed rules, missing samples) is in prometheus-trends.yaml. All other ratings depend on
-# Prometheus: without an answer from it, checks are unknown, not healthy.
+# Prometheus 2.x or 3.x through its own /metrics. Plain selectors only; what needs several scrapes (failed rules,
+# missing samples) is in prometheus-trends.yaml. All other ratings depend on Prometheus: without an answer from it,
+# checks are unknown, not healthy.
 panopticon: 1
 component: prometheus
 adaptable: true

@@ -1,5 +1,4 @@
-# Progress of RabbitMQ's consumers, which only a Prometheus server can compute, through the rabbitmq_exporter of
-# kbudde. Use it with rabbitmq-exporter.yaml.
+# Progress of RabbitMQ's consumers, through the rabbitmq_exporter of kbudde. Use it with rabbitmq-exporter.yaml.
 panopticon: 1
 component: rabbitmq-exporter-trends
 adaptable: true

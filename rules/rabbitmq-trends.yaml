@@ -1,5 +1,4 @@
-# Trends of RabbitMQ 3.8 or newer that only a Prometheus server can compute, through its own plugin
-# rabbitmq_prometheus. Use it with rabbitmq.yaml.
+# Trends of RabbitMQ 3.8 or newer, through its own plugin rabbitmq_prometheus. Use it with rabbitmq.yaml.
 panopticon: 1
 component: rabbitmq-trends
 adaptable: true

@@ -1,7 +1,7 @@
-# A complete stack, as an example of how to combine the packs: reduce it to what you run. Each size is a
-# parameter, and each role is bound to the component that plays it. A component that depends on another
-# one by `hard` is affected by the machines through it, and needs no edge of its own to them. A system with
-# several packs is one component that extends them. Packs with `-trends` in their names need a Prometheus server.
+# A complete stack, as an example of how to combine the packs: reduce it to what you run. Each size is a parameter, and
+# each role is bound to the component that plays it. A component that depends on another one by `hard` is affected by
+# the machines through it, and needs no edge of its own to them. A system with several packs is one component that
+# extends them. Packs with `-trends` in their names have computed queries.
 panopticon: 1
 cluster: stack
 title: Complete stack

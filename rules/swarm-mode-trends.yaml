@@ -1,5 +1,5 @@
-# Trends of Docker in swarm mode that only a Prometheus server can compute, from the metrics of the
-# engines. Use it with swarm-mode.yaml. The vendor publishes no limits: all thresholds are ours.
+# Trends of Docker in swarm mode, from the metrics of the engines. Use it with swarm-mode.yaml. The vendor publishes no
+# limits: all thresholds are ours.
 panopticon: 1
 component: swarm-mode-trends
 adaptable: true

@@ -1,5 +1,5 @@
-# Writes, queries and storage of Grafana Tempo, which only a Prometheus server can compute. Use it with tempo.yaml,
-# but include it only once, with the jobs of all parts.
+# Writes, queries and storage of Grafana Tempo. Use it with tempo.yaml, but include it only once, with the jobs of all
+# parts.
 panopticon: 1
 component: tempo-trends
 adaptable: true

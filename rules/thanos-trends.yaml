@@ -1,5 +1,4 @@
-# Failed requests and operations of one part of Thanos, which only a Prometheus server can compute. Use it with
-# thanos.yaml, and include it once for each part, too.
+# Failed requests and operations of one part of Thanos. Use it with thanos.yaml, and include it once for each part, too.
 panopticon: 1
 component: thanos-trends
 adaptable: true

@@ -1,6 +1,6 @@
-# Trends of Traefik that only a Prometheus server can compute. Use it with traefik.yaml. Requests for a route
-# that has disappeared get a 404. That is a failure only if a whole entry point is hit: probe routes with blackbox.yaml.
-# Switch on addRoutersLabels: without it, a small service that has no server left is lost in the sum of its entry point.
+# Trends of Traefik. Use it with traefik.yaml. Requests for a route that has disappeared get a 404. That is a failure
+# only if a whole entry point is hit: probe routes with blackbox.yaml. Switch on addRoutersLabels: without it, a small
+# service that has no server left is lost in the sum of its entry point.
 panopticon: 1
 component: traefik-trends
 adaptable: true

@@ -1,6 +1,6 @@
-# Trends of Vault or OpenBao that only a Prometheus server can compute. Use it with
-# vault.yaml. A node exposes no metrics for what it has not done for a while: this is then not rated.
-# OpenBao and Vault before 1.20 do not count their answers by status, so their failed requests are not seen.
+# Trends of Vault or OpenBao. Use it with vault.yaml. A node exposes no metrics for what it has not done for a while:
+# this is then not rated. OpenBao and Vault before 1.20 do not count their answers by status, so their failed requests
+# are not seen.
 panopticon: 1
 component: vault-trends
 adaptable: true

@@ -1,5 +1,4 @@
-# Trends of Windows machines that only a Prometheus server can compute, through windows_exporter. Use it with
-# windows-host.yaml.
+# Trends of Windows machines, through windows_exporter. Use it with windows-host.yaml.
 panopticon: 1
 component: windows-host-trends
 adaptable: true

@@ -1,6 +1,5 @@
-# Trends of ZooKeeper 3.6 or newer that only a Prometheus server can compute, through its own metrics
-# provider. Use it with zookeeper.yaml. The limits are those of the vendor's documentation, which raises
-# warnings.
+# Trends of ZooKeeper 3.6 or newer, through its own metrics provider. Use it with zookeeper.yaml. The limits are those
+# of the vendor's documentation, which raises warnings.
 panopticon: 1
 component: zookeeper-trends
 adaptable: true

@@ -14,7 +14,7 @@ final class ChoiceText {
   private ChoiceText() {}
 
   static String print(List<Pack> packs) {
-    return "| you run | with | take | trends, with a Prometheus | must be given |\n|---|---|---|---|---|\n"
+    return "| you run | with | take | trends | must be given |\n|---|---|---|---|---|\n"
         + packs.stream()
             .filter(pack -> !isTrends(pack) && !pack.map("needs").isEmpty())
             .sorted(
