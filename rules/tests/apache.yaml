@@ -103,3 +103,7 @@ tests:
     parameters: *p
     set: { apache_workers: 0, apache_scoreboard: 0 }
     expect: { apache/workers: unknown, apache/workers/w1: silent }
+  one instance is no target any more:
+    parameters: *p
+    remove: '{instance="w2:9117"}'
+    expect: { apache/up: warning, apache/server: warning, apache/workers: warning }

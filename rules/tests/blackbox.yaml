@@ -145,3 +145,7 @@ tests:
     parameters: { probe_targets: 3 }
     remove: 'probe_duration_seconds{instance="ns1:53"}'
     expect: { blackbox/duration: unknown }
+  no series is left:
+    parameters: *p
+    remove: '{__name__=~".+"}'
+    expect: { blackbox/up: unknown }

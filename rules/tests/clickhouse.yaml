@@ -120,3 +120,11 @@ tests:
         expect: { cluster: healthy }
       - { at: 4m, set: { ClickHouseAsyncMetrics_ReplicasMaxAbsoluteDelay: 0 }, expect: { cluster: healthy } }
       - { at: 10m, expect: { cluster: healthy } }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="s4:9363"}'
+    expect: { clickhouse/up: warning, clickhouse/writable: warning, clickhouse/lag: warning }
+  no series is left:
+    parameters: *usual
+    remove: '{__name__=~".+"}'
+    expect: { clickhouse/parts: unknown }

@@ -310,3 +310,7 @@ tests:
     parameters: *usual
     add: { 'cnpg_backends_waiting_total{job="cnpg",instance="10.1.0.1:9187",pod="db-1"}': NaN }
     expect: { cloudnative-pg/locks: unknown }
+  no series is left:
+    parameters: *usual
+    remove: '{__name__=~".+"}'
+    expect: { cloudnative-pg/connections: unknown }

@@ -93,3 +93,7 @@ tests:
         expect: { cluster: healthy }
       - { at: 5m, remove: '{instance="c3:8500"}', expect: { cluster: healthy } }
       - { at: 10m, expect: { cluster: healthy } }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="c3:8500"}'
+    expect: { consul-servers/up: warning }

@@ -142,3 +142,12 @@ tests:
     set: { consul_serf_lan_members: 4 }
     add: { 'consul_health_node_status{check="serfHealth",node="app1",status="passing",instance="node1:9107",job="consul"}': 1 }
     expect: { cluster: healthy }
+  one instance is no target any more:
+    remove: '{instance=~"node3.*"}'
+    expect:
+      host/up-node: warning
+      host/up-cadvisor: warning
+      host/load: warning
+      host/memory: warning
+      consul/up: warning
+      consul/reachable: warning

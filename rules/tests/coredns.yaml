@@ -83,3 +83,7 @@ tests:
         add: { 'coredns_plugin_enabled{job="kube-dns",instance="c1:9153",server="dns://:53",zone=".",name="kubernetes"}': 1 }
         expect: { cluster: healthy }
       - { at: 4m, expect: { cluster: healthy } }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="c2:9153"}'
+    expect: { coredns/up: warning, coredns/plugin: warning }

@@ -111,3 +111,7 @@ tests:
       - { at: 1m, set: { up: 0 }, remove: '{__name__=~"envoy_.*"}', expect: { cluster: healthy } }
       - { at: 1m59s, expect: { cluster: healthy } }
       - { at: 2m, expect: { envoy/up: critical, envoy/certificates: unknown } }
+  no series is left:
+    parameters: *p
+    remove: '{__name__=~".+"}'
+    expect: { envoy/clusters: unknown }

@@ -185,3 +185,7 @@ tests:
     parameters: *three
     set: { etcd_server_quota_backend_bytes: -1 }
     expect: { cluster: healthy }
+  one instance is no target any more:
+    parameters: *three
+    remove: '{instance="m3:2379"}'
+    expect: { etcd/up: warning, etcd/has-leader: warning, etcd/peers: warning, etcd/database: warning }

@@ -267,3 +267,13 @@ tests:
     set: { mysql_global_variables_read_only: 1 }
     expect: { galera/writable: critical }
     explains: scraped = 1
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="g3:9104"}'
+    expect:
+      galera/up: warning
+      galera/reachable: warning
+      galera/primary: warning
+      galera/ready: warning
+      galera/state: warning
+      galera/members: warning

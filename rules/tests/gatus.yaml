@@ -60,3 +60,6 @@ tests:
   outage, users notice endpoints that fail:
     set: { gatus_results_endpoint_success: 0 }
     service: { gatus: failing }
+  no series is left:
+    remove: '{__name__=~".+"}'
+    expect: { gatus/up: unknown, gatus/reachable: unknown }

@@ -184,3 +184,11 @@ tests:
     samples: *primary
     set: { 'haproxy_backend_status{state="DOWN"}': 1, 'haproxy_backend_status{state="UP"}': 0 }
     expect: { haproxy: critical }
+  no series is left:
+    parameters: *p
+    remove: '{__name__=~".+"}'
+    expect:
+      haproxy/backends: unknown
+      haproxy/queues: unknown
+      haproxy/connections: unknown
+      haproxy/process: unknown

@@ -66,3 +66,7 @@ tests:
       - { at: 3m, expect: { keycloak/up: critical, keycloak/database: warning, keycloak/members: healthy } }
       - { at: 5m59s, expect: { keycloak/members: healthy } }
       - { at: 6m, expect: { keycloak/members: warning } }
+  one instance is no target any more:
+    parameters: *p
+    remove: '{instance="k2:9000"}'
+    expect: { keycloak/up: warning, keycloak/database: warning, keycloak/members: warning }

@@ -121,3 +121,7 @@ tests:
       'kubeproxy_sync_proxy_rules_last_queued_timestamp_seconds{instance="k2:10249",ip_family="IPv4"}': 1700000061
       'kubeproxy_sync_proxy_rules_last_queued_timestamp_seconds{instance="k3:10249",ip_family="IPv4"}': 1700000062
     expect: { kube-proxy/sync/k2: warning, kube-proxy/sync/k3: critical }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="k3:10249"}'
+    expect: { kube-proxy/up: warning, kube-proxy/sync: warning }

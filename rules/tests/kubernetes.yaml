@@ -237,3 +237,7 @@ tests:
     remove: *alone
     set: *refused
     expect: { kubernetes/one-scheduler: critical, kubernetes/one-controller: critical }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="k3:6443"}'
+    expect: { kubernetes/api-servers: warning }

@@ -130,3 +130,11 @@ tests:
     set: { loki_boltdb_shipper_compact_tables_operation_last_successful_run_timestamp_seconds: 1799989200 }
     add: { 'process_start_time_seconds{job="loki",instance="l1:3100"}': 1799999400 }
     expect: { loki/compaction: warning }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="l3:3100"}'
+    expect: { loki/up: warning }
+  no series is left:
+    parameters: *usual
+    remove: '{__name__=~".+"}'
+    expect: { loki/ingesters: critical }

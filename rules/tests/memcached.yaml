@@ -114,3 +114,7 @@ tests:
       - { at: 3m, set: { memcached_current_connections: 1 }, expect: { memcached/connections: critical } }
       - { at: 3m59s, expect: { memcached/connections: critical } }
       - { at: 4m, expect: { memcached/connections: healthy } }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="c4:9150"}'
+    expect: { memcached/up: warning, memcached/reachable: warning, memcached/connections: warning }

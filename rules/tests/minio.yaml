@@ -196,3 +196,7 @@ tests:
     parameters: { minio_nodes: 4 }
     set: { minio_cluster_health_erasure_set_online_drives: 0, minio_cluster_health_erasure_set_write_quorum: 1 }
     expect: { minio/drives: critical }
+  no series is left:
+    parameters: *usual
+    remove: '{__name__=~".+"}'
+    expect: { minio/health: critical, minio/sets: critical, minio/drives: critical, minio/space: critical }

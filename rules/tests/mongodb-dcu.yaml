@@ -304,3 +304,16 @@ tests:
   available connections do not count as used under a low limit:
     parameters: { mongodb_members: 3, mongodb_connections: 0.4 }
     expect: { mongodb-dcu/connections: healthy }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="m3:9001"}'
+    expect:
+      mongodb-dcu/up: warning
+      mongodb-dcu/state: warning
+      mongodb-dcu/sees-primary: warning
+      mongodb-dcu/members: warning
+      mongodb-dcu/lag: warning
+  no series is left:
+    parameters: *usual
+    remove: '{__name__=~".+"}'
+    expect: { mongodb-dcu/connections: unknown }

@@ -77,3 +77,7 @@ tests:
     parameters: *usual
     set: { 'mongodb_rs_members_optimeDate{member_idx="m3:27017"}': 1795872000000 }
     expect: { cluster: healthy }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="m1:9216"}'
+    expect: { mongodb-oplog/headroom: warning }

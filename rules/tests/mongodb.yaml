@@ -372,3 +372,16 @@ tests:
   available connections do not count as used under a low limit:
     parameters: { mongodb_members: 3, mongodb_connections: 0.4 }
     expect: { mongodb/connections: healthy }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="m3:9216"}'
+    expect:
+      mongodb/up: warning
+      mongodb/reachable: warning
+      mongodb/state: warning
+      mongodb/sees-primary: warning
+      mongodb/members: warning
+  no series is left:
+    parameters: *usual
+    remove: '{__name__=~".+"}'
+    expect: { mongodb/connections: unknown }

@@ -370,3 +370,16 @@ tests:
     parameters: *usual
     set: { mysql_global_variables_read_only: 1 }
     expect: { mysql/refusing: healthy }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="db3:9104"}'
+    expect:
+      mysql/up: warning
+      mysql/reachable: warning
+      mysql/one-primary: warning
+      mysql/replication: warning
+      mysql/lag: warning
+  no series is left:
+    parameters: *usual
+    remove: '{__name__=~".+"}'
+    expect: { mysql/connections: unknown }

@@ -86,3 +86,7 @@ tests:
       - { at: 5m, set: { up: 1 } }
       - { at: 5m29s, expect: { nginx/up: critical } }
       - { at: 5m30s, expect: { nginx/up: healthy } }
+  one instance is no target any more:
+    parameters: *p
+    remove: '{instance="w2:9113"}'
+    expect: { nginx/up: warning, nginx/server: warning, nginx/connections: warning }

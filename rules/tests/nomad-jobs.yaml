@@ -156,3 +156,7 @@ tests:
     parameters: *usual
     add: { 'nomad_nomad_job_summary_running{job="nomad-server",instance="n2:4646",exported_job="db",task_group="a",namespace="default"}': 0 }
     expect: { nomad-jobs/running: healthy }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="n1:4646"}'
+    expect: { nomad-jobs/lost: unknown, nomad-jobs/queued: unknown }

@@ -99,3 +99,7 @@ tests:
       - { at: 1m, set: { nomad_nomad_blocked_evals_total_blocked: 4 }, expect: { cluster: healthy } }
       - { at: 2m30s, set: { nomad_nomad_blocked_evals_total_blocked: 0 }, expect: { cluster: healthy } }
       - { at: 5m, expect: { cluster: healthy } }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="s3:4646"}'
+    expect: { nomad/up: warning }

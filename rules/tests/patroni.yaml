@@ -281,3 +281,13 @@ tests:
       - { at: 1m, set: { 'patroni_xlog_replayed_location{instance=~"p[23]:8008"}': 1 }, expect: { patroni/lag: healthy } }
       - { at: 2m59s, expect: { patroni/lag: healthy } }
       - { at: 3m, expect: { patroni/lag: warning } }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="p3:8008"}'
+    expect:
+      patroni/up: warning
+      patroni/running: warning
+      patroni/lock: warning
+      patroni/replicas: warning
+      patroni/paused: warning
+      patroni/restart: warning

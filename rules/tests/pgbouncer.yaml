@@ -178,3 +178,7 @@ tests:
     remove: 'pgbouncer_databases_paused{instance="b2:9127"}'
     set: { pgbouncer_databases_paused: 1 }
     expect: { pgbouncer/paused: warning }
+  no series is left:
+    parameters: *usual
+    remove: '{__name__=~".+"}'
+    expect: { pgbouncer/clients: unknown }

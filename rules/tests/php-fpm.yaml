@@ -126,3 +126,7 @@ tests:
     parameters: { phpfpm_servers: 2 }
     remove: 'phpfpm_total_processes{instance="w1:9253"}'
     expect: { php-fpm/queue: warning, php-fpm/queue/w1: silent }
+  one instance is no target any more:
+    parameters: *p
+    remove: '{instance="w2:9253"}'
+    expect: { php-fpm/up: warning, php-fpm/server: warning, php-fpm/queue: warning }

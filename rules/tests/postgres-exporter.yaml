@@ -492,3 +492,16 @@ tests:
     parameters: *usual
     add: { 'pg_settings_max_wal_size_bytes{job="postgres",instance="p1:9187"}': NaN }
     expect: { postgres-exporter/write-ahead-log: unknown }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="p3:9187"}'
+    expect:
+      postgres-exporter/up: warning
+      postgres-exporter/reachable: warning
+      postgres-exporter/lag: warning
+      postgres-exporter/slots: warning
+      postgres-exporter/exporter: warning
+  no series is left:
+    parameters: *usual
+    remove: '{__name__=~".+"}'
+    expect: { postgres-exporter/connections: unknown }

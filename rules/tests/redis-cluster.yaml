@@ -280,3 +280,13 @@ tests:
       - { at: 3m, set: { redis_memory_used_bytes: 990 }, expect: { redis-cluster/full: critical } }
       - { at: 3m59s, expect: { redis-cluster/full: critical } }
       - { at: 4m, expect: { redis-cluster/full: healthy } }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="n6:9121"}'
+    expect:
+      redis-cluster/up: warning
+      redis-cluster/reachable: warning
+      redis-cluster/state: warning
+      redis-cluster/slots-lost: warning
+      redis-cluster/slots-assigned: warning
+      redis-cluster/slots-doubted: warning

@@ -131,3 +131,13 @@ tests:
       'redis_sentinel_master_ok_sentinels{instance="s3:9121"}': 1
       'redis_sentinel_master_ok_sentinels{instance!="s3:9121"}': 2
     expect: { cluster: warning, redis-sentinel/replicas: warning }
+  one instance is no target any more:
+    parameters: *three
+    remove: '{instance="s3:9121"}'
+    expect:
+      redis-sentinel/up: warning
+      redis-sentinel/reachable: warning
+      redis-sentinel/ckquorum: warning
+      redis-sentinel/master: warning
+      redis-sentinel/sentinels: warning
+      redis-sentinel/replicas: warning

@@ -159,3 +159,7 @@ tests:
     parameters: *usual
     set: { swarm_manager_leader: 0 }
     expect: { swarm-mode/pending: warning, cluster: critical }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="d5:9323"}'
+    expect: { swarm-mode/up: warning }

@@ -87,3 +87,7 @@ tests:
     parameters: *two
     remove: 'node_systemd_unit_state{instance="a:9100",name="backup.service"}'
     expect: { cluster: healthy }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="a:9100"}'
+    expect: { systemd-units/needed: warning, systemd-units/loaded: warning, systemd-units/failed: warning }

@@ -102,3 +102,7 @@ tests:
     remove: 'thanos_store_nodes_grpc_connections{instance="q1:10902"}'
     add: { 'thanos_status{job="thanos-query",instance="q3:10902",component="query",check="ready"}': 1, 'thanos_store_nodes_grpc_connections{job="thanos-query",instance="q3:10902",external_labels="no_external_labels",store_type="store"}': 1 }
     expect: { thanos/stores: warning }
+  one instance is no target any more:
+    parameters: *query
+    remove: '{instance="q2:10902"}'
+    expect: { thanos/up: warning, thanos/ready: warning }

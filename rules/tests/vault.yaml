@@ -159,3 +159,7 @@ tests:
       vault_core_active{job="vault",instance="v1:8200",cluster="main"} 1
       vault_core_active{job="vault",instance="v2:8200",cluster="other"} 1
     expect: { vault/split: critical }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="v3:8200"}'
+    expect: { vault/up: warning, vault/unsealed: warning }

@@ -136,3 +136,12 @@ tests:
       'weave_connections{job="weave",instance="node1:6782",state="established",type="fastdp"}': 1
       'weave_connections{job="weave",instance="node1:6782",state="established",type="sleeve"}': 1
     expect: { cluster: healthy }
+  one instance is no target any more:
+    remove: '{instance=~"node3.*"}'
+    expect:
+      host/up-node: warning
+      host/up-cadvisor: warning
+      host/load: warning
+      host/memory: warning
+      consul/up: warning
+      consul/reachable: warning

@@ -30,3 +30,10 @@ tests:
     series: { process_start_time_seconds: 0x20 630x1 690x1 750x1 810x1 870x1 930x1 990x1 1050x1 1110x1 1170x1 }
     expect: { alertmanager-trends/restarts: critical }
     explains: '10 restarts, a2: 10 restarts'
+  a process lives for half a minute:
+    series: { process_start_time_seconds: 0x30 930x0 960x0 990x0 1020x0 1050x0 1080x0 1110x0 1140x0 1170x0 1200x0 }
+    expect: { alertmanager-trends/restarts: critical }
+    explains: '10 restarts, a2: 10 restarts'
+  the clock is corrected, and moves an old start time:
+    series: { process_start_time_seconds: -9000+40x40 }
+    expect: { alertmanager-trends/restarts: healthy }

@@ -14,3 +14,7 @@ tests:
     parameters: *usual
     series: { backup_last_success_timestamp_seconds: 0x23 86400x36 }
     expect: { batch-job/last-success: critical }
+  no series is left:
+    parameters: *usual
+    remove: '{__name__=~".+"}'
+    expect: { batch-job/last-success: unknown }

@@ -25,3 +25,7 @@ tests:
       'ClickHouseErrorMetric_NOT_ENOUGH_SPACE{job="clickhouse",instance="ch2:9363"}': 0x20 10+10x19
     expect: { clickhouse-trends/space: critical }
     explains: '20 errors, ch2: 20 errors'
+  a replica is read-only, and the disks have room:
+    parameters: *usual
+    set: { ClickHouseMetrics_ReadonlyReplica: 1 }
+    expect: { clickhouse-trends/space: healthy }

@@ -54,3 +54,11 @@ tests:
     parameters: *usual
     series: { coredns_forward_max_concurrent_rejects_total: 0x20 30+30x19 }
     expect: { coredns-forward-trends/rejected: critical }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="d2:9153"}'
+    expect:
+      coredns-forward-trends/failures: warning
+      coredns-forward-trends/latency: warning
+      coredns-forward-trends/reached: warning
+      coredns-forward-trends/rejected: warning

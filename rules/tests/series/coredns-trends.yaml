@@ -98,3 +98,7 @@ tests:
       'coredns_reload_version_info{job="kube-dns",instance="d1:9153",hash="sha512",value="bb"}': _x141 1x19
       'coredns_reload_version_info{job="kube-dns",instance="d2:9153",hash="sha512",value="bb"}': _x141 1x19
     expect: { coredns-trends/reload: healthy }
+  no series is left:
+    parameters: *usual
+    remove: '{__name__=~".+"}'
+    expect: { coredns-trends/reload: unknown }

@@ -31,6 +31,9 @@ tests:
   the container has stopped, and cAdvisor still lists it:
     series: { 'container_last_seen{id="/11"}': 0+30x158 4740x1 }
     expect: { mail/containers: critical }
+  cAdvisor sees no containers:
+    series: { 'container_last_seen{id="/1"}': 0+30x140 stale, 'container_last_seen{id="/11"}': 0+30x140 stale }
+    expect: { mail/containers: unknown }
   the container crashes every half minute:
     series:
       container_start_time_seconds: 0x120 3630x0 3660x0 3690x0 3720x0 3750x0 3780x0 3810x0 3840x0 3870x0 3900x0 3930x0 3960x0 3990x0 4020x0 4050x0 4080x0 4110x0 4140x0 4170x0 4200x0 4230x0 4260x0 4290x0 4320x0 4350x0 4380x0 4410x0 4440x0 4470x0 4500x0 4530x0 4560x0 4590x0 4620x0 4650x0 4680x0 4710x0 4740x0 4770x0 4800x0
@@ -62,3 +65,11 @@ tests:
     set: { container_health_state: 0 }
     add: { 'cadvisor_version_info{job="cadvisor",instance="a:8080",cadvisorVersion="v0.54.1"}': 1 }
     expect: { mail/container-health: healthy }
+  all containers have stopped, and cAdvisor runs on the host:
+    series: { 'container_last_seen{id="/1"}': stale, 'container_last_seen{id="/11"}': 0+30x140 stale }
+    expect: { mail/containers: critical }
+  a container of less than an hour has restarted five times:
+    series:
+      'container_last_seen{id="/11"}': _x61 1830+30x99
+      container_start_time_seconds: _x61 1830x13 2250x13 2670x13 3090x13 3510x13 3930x13 4350x15
+    expect: { mail/container-restarts: healthy }

@@ -65,3 +65,11 @@ tests:
     set: { container_health_state: 0 }
     add: { 'cadvisor_version_info{job="cadvisor",instance="a:8080",cadvisorVersion="v0.54.1"}': 1 }
     expect: { web/container-health: healthy }
+  all containers have stopped, and cAdvisor runs on the host:
+    series: { 'container_last_seen{id="/1"}': stale, 'container_last_seen{id="/11"}': 0+30x140 stale }
+    expect: { web/containers: critical }
+  a container of less than an hour has restarted five times:
+    series:
+      'container_last_seen{id="/11"}': _x61 1830+30x99
+      container_start_time_seconds: _x61 1830x13 2250x13 2670x13 3090x13 3510x13 3930x13 4350x15
+    expect: { web/container-restarts: healthy }

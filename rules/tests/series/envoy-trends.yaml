@@ -48,3 +48,6 @@ tests:
     series:
       'envoy_http_downstream_rq_xx{envoy_http_conn_manager_prefix="web",envoy_response_code_class="2"}': 0+600x120 72000x39
     expect: { envoy-trends/traffic: warning }
+  no series is left:
+    remove: '{__name__=~".+"}'
+    expect: { envoy-trends/up: critical }

@@ -36,3 +36,7 @@ tests:
     parameters: *usual
     series: { etcd_mvcc_db_total_size_in_bytes: 100000000+10000000x40 }
     expect: { etcd-requests-trends/growth: warning }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="m3:2379"}'
+    expect: { etcd-requests-trends/failures: warning, etcd-requests-trends/fragmentation: unknown }

@@ -86,3 +86,8 @@ tests:
     series: { grpc_server_handled_total: 0x20 10+10x19 }
     expect: { etcd-trends/refused: critical }
     explains: '100 writes, m2: 100 writes, m3: 100 writes'
+  the leader has always changed twice a minute:
+    parameters: *usual
+    series: { etcd_server_leader_changes_seen_total: 0+1x40 }
+    expect: { etcd-trends/elections: critical }
+    explains: 'm1: 30'

@@ -35,3 +35,6 @@ tests:
   no request arrives:
     series: { 'haproxy_frontend_http_responses_total{code="2xx"}': 0+600x120 72000x39 }
     expect: { haproxy-trends/traffic: warning }
+  no series is left:
+    remove: '{__name__=~".+"}'
+    expect: { haproxy-trends/up: critical }

@@ -73,3 +73,7 @@ tests:
     parameters: *usual
     series: { up: 1x153 0 1 0 1 0 1 1 }
     expect: { http-service/restarts: healthy }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="s2:8080"}'
+    expect: { http-service/up: warning, http-service/errors: warning }

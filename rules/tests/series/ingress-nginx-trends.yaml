@@ -35,3 +35,6 @@ tests:
   no request arrives:
     series: { nginx_ingress_controller_requests: 0+600x120 72000x39 }
     expect: { ingress-nginx-trends/traffic: warning }
+  no series is left:
+    remove: '{__name__=~".+"}'
+    expect: { ingress-nginx-trends/up: critical }

@@ -76,3 +76,7 @@ tests:
     parameters: *usual
     series: { up: 1x153 0 1 0 1 0 1 1 }
     expect: { jvm-service-trends/restarts: healthy }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="s2:8080"}'
+    expect: { jvm-service-trends/errors: warning }

@@ -17,3 +17,6 @@ tests:
     series: { kafka_consumergroup_current_offset: 0+100x20 2000x19 }
     set: { kafka_consumergroup_lag: 0 }
     expect: { kafka-exporter-trends/stalled: healthy }
+  no series is left:
+    remove: '{__name__=~".+"}'
+    expect: { kafka-exporter-trends/up: critical }

@@ -54,3 +54,10 @@ tests:
       'apiserver_request_terminations_total{job="apiserver",instance="k1:6443",verb="POST",resource="pods",code="429"}': 0x20 500+500x19
       'apiserver_request_terminations_total{job="apiserver",instance="k2:6443",verb="POST",resource="pods",code="429"}': 0x20 500+500x19
     expect: { kubernetes-api-trends/terminated: warning }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="k2:6443"}'
+    expect:
+      kubernetes-api-trends/certificates: unknown
+      kubernetes-api-trends/aggregated: unknown
+      kubernetes-api-trends/terminated: unknown

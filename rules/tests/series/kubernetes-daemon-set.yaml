@@ -19,3 +19,7 @@ tests:
     parameters: *usual
     series: { kube_daemonset_status_number_ready: 2x38 3x1 }
     expect: { kubernetes-daemon-set/scraped: healthy }
+  no series is left:
+    parameters: *usual
+    remove: '{__name__=~".+"}'
+    expect: { kubernetes-daemon-set/up: critical }

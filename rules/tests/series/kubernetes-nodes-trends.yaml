@@ -98,3 +98,9 @@ tests:
     parameters: *usual
     series: { 'kube_node_spec_unschedulable{node="n1"}': _x80 1x0 }
     expect: { kubernetes-nodes-trends/cordoned: healthy }
+  a node is cordoned after it has failed:
+    parameters: *usual
+    series:
+      'kube_node_status_condition{node="n1",status="true"}': 1x70 0x9
+      'kube_node_spec_unschedulable{node="n1"}': 0x76 1x3
+    expect: { kubernetes-nodes-trends/cordoned: warning }

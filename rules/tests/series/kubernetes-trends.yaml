@@ -31,3 +31,7 @@ tests:
     parameters: *usual
     series: { 'apiserver_request_duration_seconds_bucket{verb="GET"}': 0+600x20 12100+100x19 }
     expect: { kubernetes-trends/latency: warning }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="k2:6443"}'
+    expect: { kubernetes-trends/failures: warning, kubernetes-trends/latency: warning }

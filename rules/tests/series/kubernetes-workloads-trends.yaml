@@ -3,7 +3,7 @@ panopticon-tests: 1
 rules: ../../kubernetes-workloads-trends.yaml
 interval: 1m
 samples: |
-  kube_namespace_created{job="kube-state-metrics",instance="state:8080",namespace="shop"} 0
+  kube_namespace_created{job="kube-state-metrics",instance="state:8080",namespace="shop"} 10
   kube_pod_info{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="db-0",uid="u1"} 1
   kube_pod_created{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="db-0",uid="u1"} 60
   kube_pod_status_phase{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="db-0",uid="u1",phase="Pending"} 0
@@ -113,3 +113,12 @@ tests:
     add:
       'kube_persistentvolumeclaim_access_mode{job="kube-state-metrics",instance="state:8080",namespace="shop",persistentvolumeclaim="data",access_mode="ReadOnlyMany"}': 1
     expect: { kubernetes-workloads-trends/volume-growth: healthy }
+  two pods of five are missing, and one node reboots:
+    series: { kube_node_spec_unschedulable: 0x1495 1x4, kube_node_status_condition: 1x1497 0x2 }
+    set: { kube_daemonset_status_desired_number_scheduled: 5, kube_daemonset_status_updated_number_scheduled: 5 }
+    expect: { kubernetes-workloads-trends/daemon-set-pods: warning }
+  an update is stuck:
+    series:
+      kube_daemonset_status_number_ready: 3x1480 2x19
+      kube_daemonset_status_updated_number_scheduled: 3x1480 2x19
+    expect: { kubernetes-workloads-trends/daemon-set-pods: warning }

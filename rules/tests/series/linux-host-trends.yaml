@@ -47,3 +47,14 @@ tests:
     parameters: *usual
     series: { node_filesystem_avail_bytes: 2e10-100000000x120, node_filesystem_readonly: 0x118 1x1 }
     expect: { linux-host-trends/filling: healthy }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="h1:9100"}'
+    expect:
+      linux-host-trends/load: unknown
+      linux-host-trends/filling: unknown
+      linux-host-trends/remounted: unknown
+  no series is left:
+    parameters: *usual
+    remove: '{__name__=~".+"}'
+    expect: { linux-host-trends/remounted: unknown }

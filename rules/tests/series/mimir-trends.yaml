@@ -69,3 +69,7 @@ tests:
     parameters: *usual
     series: { cortex_request_duration_seconds_count: 0+600x120 72000x39 }
     expect: { mimir-trends/traffic: warning }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="m2:8080"}'
+    expect: { mimir-trends/requests: critical, mimir-trends/refused: critical, mimir-trends/waiting: critical }

@@ -21,3 +21,6 @@ tests:
     series: { minio_cluster_kms_request_success: 0+300x20 6000x19, minio_cluster_kms_request_error: 0+1x20 320+300x19 }
     expect: { minio-trends/refused: critical }
     explains: '3000 requests'
+  no series is left:
+    remove: '{__name__=~".+"}'
+    expect: { minio-trends/keys: unknown, minio-trends/refused: unknown }

@@ -23,3 +23,6 @@ tests:
       mysql_global_status_innodb_row_lock_waits: 0+600x20 12001+1x19
       mysql_global_status_innodb_row_lock_current_waits: 8x20 18x19
     expect: { mysql-trends/row-locks: critical }
+  no series is left:
+    remove: '{__name__=~".+"}'
+    expect: { mysql-trends/statements: unknown, mysql-trends/row-locks: unknown }

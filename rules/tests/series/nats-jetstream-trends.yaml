@@ -15,3 +15,6 @@ tests:
       jetstream_consumer_delivered_stream_seq: 0+100x20 2000x19
       jetstream_consumer_num_pending: 0x20 100+100x19
     expect: { nats-jetstream-trends/stalled: warning }
+  no series is left:
+    remove: '{__name__=~".+"}'
+    expect: { nats-jetstream-trends/up: critical }

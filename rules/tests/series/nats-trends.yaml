@@ -19,3 +19,7 @@ tests:
     series: { gnatsd_varz_slow_consumers: 0x20 1+1x19 }
     expect: { nats-trends/slow-consumers: warning }
     explains: '10 clients, n2: 10 clients, n3: 10 clients'
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="n1:7777"}'
+    expect: { nats-trends/slow-consumers: warning }

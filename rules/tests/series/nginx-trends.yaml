@@ -17,3 +17,6 @@ tests:
   no request arrives:
     series: { nginx_http_requests_total: 0+600x120 72000x39 }
     expect: { nginx-trends/traffic: warning }
+  no series is left:
+    remove: '{__name__=~".+"}'
+    expect: { nginx-trends/dropped: unknown }

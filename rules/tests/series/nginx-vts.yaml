@@ -37,3 +37,7 @@ tests:
     parameters: *usual
     series: { 'nginx_vts_server_requests_total{code="2xx"}': 0+600x120 72000x39 }
     expect: { nginx-vts/traffic: warning }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="w1:80"}'
+    expect: { nginx-vts/up: critical }

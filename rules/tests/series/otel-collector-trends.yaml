@@ -63,3 +63,11 @@ tests:
     parameters: *usual
     series: { otelcol_receiver_refused_log_records_total: 0x20 30+30x19 }
     expect: { otel-collector-trends/refused: warning }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="c1:8888"}'
+    expect:
+      otel-collector-trends/traces: critical
+      otel-collector-trends/metrics: critical
+      otel-collector-trends/logs: critical
+      otel-collector-trends/refused: critical

@@ -38,3 +38,7 @@ tests:
     parameters: *usual
     set: { 'patroni_xlog_replayed_location{instance="p3:8008"}': 1e9 }
     expect: { patroni-trends/replica-lag: warning }
+  no series is left:
+    parameters: *usual
+    remove: '{__name__=~".+"}'
+    expect: { patroni-trends/replica-lag: unknown }

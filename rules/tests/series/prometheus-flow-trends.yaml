@@ -87,3 +87,10 @@ tests:
       prometheus-flow-trends/remote-behind: healthy
       prometheus-flow-trends/targets: healthy
       prometheus-flow-trends/discovery: healthy
+  a process lives for half a minute:
+    series: { process_start_time_seconds: 0x30 930x0 960x0 990x0 1020x0 1050x0 1080x0 1110x0 1140x0 1170x0 1200x0 }
+    expect: { prometheus-flow-trends/restarts: critical }
+    explains: '10 restarts'
+  the clock is corrected, and moves an old start time:
+    series: { process_start_time_seconds: -9000+40x40 }
+    expect: { prometheus-flow-trends/restarts: healthy }

@@ -13,3 +13,6 @@ tests:
   a consumer hangs:
     series: { rabbitmq_queue_messages_ack_total: 0+100x20 2000x19 }
     expect: { rabbitmq-exporter-trends/stalled: warning }
+  no series is left:
+    remove: '{__name__=~".+"}'
+    expect: { rabbitmq-exporter-trends/up: critical }

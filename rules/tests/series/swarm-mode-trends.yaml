@@ -53,3 +53,7 @@ tests:
     series: { 'swarm_manager_tasks_total{state="starting"}': 0x20 1x19 }
     set: { 'swarm_manager_tasks_total{state="failed"}': 0 }
     expect: { swarm-mode-trends/restarting: healthy }
+  fewer tasks have failed than ten minutes ago:
+    parameters: *usual
+    series: { 'swarm_manager_tasks_total{state="failed"}': 5x22 3x10 4x6 }
+    expect: { swarm-mode-trends/failing: healthy }

@@ -57,3 +57,6 @@ tests:
   no request arrives:
     series: { traefik_service_requests_total: 0+600x120 72000x39 }
     expect: { traefik-trends/traffic: warning }
+  no series is left:
+    remove: '{__name__=~".+"}'
+    expect: { traefik-trends/up: critical }

@@ -7,13 +7,14 @@ samples: |
   kube_replicaset_owner{job="kube-state-metrics",instance="state:8080",namespace="shop",replicaset="web-7d9f8b6c5d",owner_kind="Rollout",owner_name="web"} 1
   kube_replicaset_spec_replicas{job="kube-state-metrics",instance="state:8080",namespace="shop",replicaset="web-7d9f8b6c5d"} 2
   kube_replicaset_status_ready_replicas{job="kube-state-metrics",instance="state:8080",namespace="shop",replicaset="web-7d9f8b6c5d"} 2
-  kube_pod_status_ready{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="web-7d9f8b6c5d-x2x4b",condition="true"} 1
-  kube_pod_status_ready{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="web-7d9f8b6c5d-x2x4c",condition="true"} 1
+  kube_pod_status_ready{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="web-7d9f8b6c5d-x2x4b",uid="u1",condition="true"} 1
+  kube_pod_status_ready{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="web-7d9f8b6c5d-x2x4c",uid="u2",condition="true"} 1
+  kube_pod_info{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="web-7d9f8b6c5d-x2x4b",uid="u1"} 1
 series:
   'up{job="kube-state-metrics",instance="state:8080"}': 1x40
 tests:
   all is well:
-    expect: { web/owned-pods: healthy }
+    expect: { web/owned-pods: healthy, web/crash-loops: healthy }
   no pod is ready:
     series: { kube_pod_status_ready: 1x20 0x19, kube_replicaset_status_ready_replicas: 2x20 0x19 }
     expect: { web/owned-pods: critical }
@@ -26,3 +27,18 @@ tests:
   only the replica sets are collected:
     series: { kube_pod_status_ready: stale }
     expect: { web/owned-pods: healthy }
+  a container keeps crashing:
+    series:
+      kube_pod_status_ready: 1x10 0x29
+      'kube_pod_container_status_waiting_reason{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="web-7d9f8b6c5d-x2x4b",uid="u1",container="app",reason="CrashLoopBackOff"}': _x11 1x29
+    expect: { web/crash-loops: warning }
+  a container has recovered:
+    series:
+      kube_pod_status_ready: 1x14 0x19 1x5
+      'kube_pod_container_status_waiting_reason{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="web-7d9f8b6c5d-x2x4b",uid="u1",container="app",reason="CrashLoopBackOff"}': _x15 1x19 stale
+    expect: { web/crash-loops: healthy }
+  a container that has crashed for long is ready for a minute:
+    series:
+      kube_pod_status_ready: 0x35 1x4
+      'kube_pod_container_status_waiting_reason{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="web-7d9f8b6c5d-x2x4b",uid="u1",container="app",reason="CrashLoopBackOff"}': 1x35 stale
+    expect: { web/crash-loops: warning }

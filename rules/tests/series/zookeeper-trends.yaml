@@ -69,3 +69,18 @@ tests:
     parameters: *usual
     series: { snapshottime_sum: 0x60 15000+15000x19 }
     expect: { zookeeper-trends/snapshots: warning }
+  the servers have always elected twice a minute:
+    parameters: *usual
+    series: { election_time_count: 0+1x80 }
+    expect: { zookeeper-trends/elections: critical }
+    explains: '60 elections'
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="z3:7000"}'
+    expect:
+      zookeeper-trends/elections: warning
+      zookeeper-trends/latency: warning
+      zookeeper-trends/log: warning
+      zookeeper-trends/snapshots: warning
+      zookeeper-trends/contents: unknown
+      zookeeper-trends/heap: unknown

@@ -57,3 +57,6 @@ tests:
   some requests wait:
     set: { 'web_waiting_requests{queue="orders"}': 98 }
     expect: { frontend/requests: healthy }
+  a server is no target any more:
+    remove: '{instance="db-c:1"}'
+    expect: { cluster: warning }

@@ -321,10 +321,10 @@ class RulesArchitectureTest {
   }
 
   @Test
-  void jqwik_isKnownToItsTwoEntryPointsAlone() {
+  void jqwik_isKnownToItsEntryPointsAlone() {
     ArchRuleDefinition.noClasses()
         .that()
-        .haveNameNotMatching(".*\\.property\\.(Snapshots|Incidents)(\\$.*)?")
+        .haveNameNotMatching(".*\\.property\\.(Snapshots|Incidents|Histories)(\\$.*)?")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("net.jqwik..")

@@ -30,6 +30,7 @@ class MutationRunnerTest {
     assertThat(survivors("it: { expect: { cluster: healthy } }"))
         .containsExactly(
             "cluster.yaml:6:26: parameters/least: '1' instead of '2'",
+            "cluster.yaml:3:9: cluster/voters: '1' instead of '2'",
             "cluster.yaml:11:22: host/peers/valid: '<' instead of '<='",
             "cluster.yaml:11:25: host/peers/valid: '8' instead of '9'",
             "cluster.yaml:11:25: host/peers/valid: '10' instead of '9'",
@@ -169,6 +170,7 @@ class MutationRunnerTest {
         """);
     return RuleTests.load(path.resolve("tests.yaml")).mutants().stream()
         .filter(Mutant::isSurvivor)
+        .filter(mutant -> !mutant.path().equals("cluster/voters")) // no instance vanishes
         .map(mutant -> "%s: %s -> %s".formatted(mutant.path(), mutant.before(), mutant.after()))
         .toList();
   }
@@ -274,7 +276,7 @@ class MutationRunnerTest {
     folder.write("tests.yaml", tests.toString());
     List<MutationRunner> runners =
         MutationRunner.runnersOf(RuleTests.load(path.resolve("tests.yaml")).tests());
-    assertThat(runners.get(0).mutants(tried -> {})).hasSize(6 * components);
+    assertThat(runners.get(0).mutants(tried -> {})).hasSize(6 * components + 1);
     return runners.get(0).runs();
   }
 

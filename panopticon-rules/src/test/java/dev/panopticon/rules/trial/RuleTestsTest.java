@@ -63,11 +63,12 @@ class RuleTestsTest {
           all: { parameters: { webs: 3 }, expect: { cluster: healthy } }
           lost: { parameters: { webs: 3 }, without: a, expect: { web/up: warning } }
           more lost: { parameters: { webs: 3 }, without: [a, b], expect: { web: critical } }
+          gone: { parameters: { webs: 3 }, remove: '{instance="a:1"}', expect: { web: warning } }
         """);
 
     RuleTests tests = RuleTests.load(path.resolve("tests.yaml"));
 
-    assertThat(tests.run()).hasSize(3).allMatch(TestResult::isPassed);
+    assertThat(tests.run()).hasSize(4).allMatch(TestResult::isPassed);
     assertThat(tests.coverage().missing())
         .extracting(Object::toString)
         .containsExactly("band web/up else");

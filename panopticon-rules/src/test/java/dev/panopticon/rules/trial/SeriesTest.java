@@ -112,8 +112,8 @@ class SeriesTest {
     assertThat(uploads(ALL + " / " + REJECTED).details())
         .contains("at 20m: uploads: expected warning, was critical")
         .containsSubsequence(ALL + " / " + REJECTED + " gave\n", "{instance=\"u1:80\"} 5");
-    assertThat(uploads("rate(nothing[3m])").details())
-        .contains("rate(nothing[3m]) gave no samples");
+    assertThat(uploads("rate(uploads_total[1s])").details())
+        .contains("rate(uploads_total[1s]) gave no samples");
   }
 
   @ParameterizedTest

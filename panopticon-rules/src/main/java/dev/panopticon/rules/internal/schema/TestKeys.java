@@ -91,7 +91,7 @@ final class TestKeys {
                 + "test, a key that selects series or samples of the file gives them new values."),
         Key.optional(
             "interval",
-            Notation.DURATION,
+            Notation.OFFSET,
             "The time between two values of a series. It is `1m` unless the file or the test sets it."));
   }
 

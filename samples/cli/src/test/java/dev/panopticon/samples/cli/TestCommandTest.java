@@ -125,14 +125,14 @@ class TestCommandTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0%, 0", "42.8%, 0", "42.9%, 1", "100 %, 1"})
+  @CsvSource({"0%, 0", "37.5%, 0", "37.6%, 1", "100 %, 1"})
   void test_minKilled_failsBelowIt(String share, int exitCode) {
     CommandRun ran =
         CommandRun.panopticon(
             "test", RESOURCES + "killed/game-tests.yaml", "--mutate", "--min-killed", share);
 
     assertThat(ran.exitCode()).isEqualTo(exitCode);
-    assertThat(ran.out()).contains("7 mistakes, 3 noticed\n");
+    assertThat(ran.out()).contains("8 mistakes, 3 noticed\n");
     assertThat(ran.out().contains("too few noticed: ")).isEqualTo(exitCode == 1);
   }
 
@@ -142,7 +142,7 @@ class TestCommandTest {
             CommandRun.panopticon(
                     "test", RESOURCES + "killed/game-tests.yaml", "--mutate", "--min-killed=90%")
                 .out())
-        .endsWith("too few noticed: --min-killed 90% needs 7\n");
+        .endsWith("too few noticed: --min-killed 90% needs 8\n");
   }
 
   @ParameterizedTest
