@@ -245,3 +245,13 @@ tests:
     parameters: *usual
     set: { 'cassandra_stats{name="org:apache:cassandra:net:failuredetector:upendpointcount"}': 6 }
     expect: { cluster: healthy }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="c5:8080"}'
+    expect:
+      cassandra-criteo/up: warning
+      cassandra-criteo/down: warning
+      cassandra-criteo/unavailable: warning
+      cassandra-criteo/failures: warning
+      cassandra-criteo/compactions: warning
+      cassandra-criteo/commit-log: warning

@@ -151,3 +151,12 @@ tests:
     parameters: *usual
     set: { 'cassandra_commit_log_pending_tasks{instance="c2:9500"}': 4200 }
     expect: { cluster: warning, cassandra/commit-log/c2: warning }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="c5:9500"}'
+    expect:
+      cassandra/up: warning
+      cassandra/endpoints: warning
+      cassandra/compactions: warning
+      cassandra/commit-log: warning
+      cassandra/blocked: warning

@@ -137,3 +137,7 @@ tests:
       - { at: 1m, set: { cilium_controllers_failing: 2 }, expect: { cluster: healthy } }
       - { at: 4m, set: { cilium_controllers_failing: 0 }, expect: { cluster: healthy } }
       - { at: 20m, expect: { cluster: healthy } }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="n4:9962"}'
+    expect: { cilium/up: warning, cilium/reach: warning, cilium/controllers: warning, cilium/maps: warning }

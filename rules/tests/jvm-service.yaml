@@ -229,3 +229,13 @@ tests:
       'hikaricp_connections_pending{job="shop",instance="s1:8080",pool="reports"}': 5
       'hikaricp_connections_max{job="shop",instance="s1:8080",pool="reports"}': 2
     expect: { jvm-service/database-connections/s1: critical, jvm-service/database-connections/s2: healthy }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="s3:8080"}'
+    expect:
+      jvm-service/up: warning
+      jvm-service/heap: warning
+      jvm-service/files: warning
+      jvm-service/files-left: warning
+      jvm-service/database-connections: warning
+      jvm-service/garbage-collection: warning

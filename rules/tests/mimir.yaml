@@ -177,3 +177,7 @@ tests:
     parameters: *all
     remove: [cortex_distributor_replication_factor, cortex_compactor_last_successful_run_timestamp_seconds]
     expect: { cluster: healthy }
+  one instance is no target any more:
+    parameters: *all
+    remove: '{instance="m3:8080"}'
+    expect: { mimir/up: warning }

@@ -200,3 +200,7 @@ tests:
     parameters: *usual
     remove: '{__name__=~".+"}'
     expect: { minio/health: critical, minio/sets: critical, minio/drives: critical, minio/space: critical }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="m4:9000"}'
+    expect: { minio/up: warning }

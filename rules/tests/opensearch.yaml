@@ -143,3 +143,7 @@ tests:
       'opensearch_fs_path_total_bytes{job="opensearch",instance="o2:9200",path="/a/nodes/0",mount="/a (/dev/sda)",type="xfs"}': 500
       'opensearch_fs_path_total_bytes{job="opensearch",instance="o2:9200",path="/b/nodes/0",mount="/b (/dev/sdb)",type="xfs"}': 500
     expect: { cluster: critical, opensearch/disk/o2: critical }
+  one instance is no target any more:
+    parameters: *usual
+    remove: '{instance="o3:9200"}'
+    expect: { opensearch/up: warning, opensearch/status: warning, opensearch/nodes: warning }

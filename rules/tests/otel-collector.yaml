@@ -94,3 +94,7 @@ tests:
       'otelcol_exporter_queue_size{job="otel-collector",instance="o1:8888",exporter="kafka",data_type="logs"}': 0
       'otelcol_exporter_queue_capacity{job="otel-collector",instance="o1:8888",exporter="kafka"}': 10
     expect: { cluster: healthy }
+  one instance is no target any more:
+    parameters: *two
+    remove: '{instance="o3:8888"}'
+    expect: { otel-collector/up: warning, otel-collector/queue: warning }

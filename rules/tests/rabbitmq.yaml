@@ -279,3 +279,13 @@ tests:
     parameters: { rabbitmq_nodes: 3 }
     remove: rabbitmq_process_max_fds
     expect: { rabbitmq/descriptors: healthy }
+  one instance is no target any more:
+    parameters: *three
+    remove: '{instance="r3:15692"}'
+    expect:
+      rabbitmq/up: warning
+      rabbitmq/links: warning
+      rabbitmq/link-states: warning
+      rabbitmq/memory-alarm: warning
+      rabbitmq/disk-alarm: warning
+      rabbitmq/memory: warning

@@ -221,3 +221,7 @@ tests:
       - { at: 1m, set: { tempo_runtime_config_last_reload_successful: 0 }, expect: { cluster: healthy } }
       - { at: 15m59s, expect: { cluster: healthy } }
       - { at: 16m, expect: { tempo/configuration: warning } }
+  one instance is no target any more:
+    parameters: *two
+    remove: '{instance="t3:3200"}'
+    expect: { tempo/up: warning }

@@ -205,3 +205,13 @@ tests:
       - { at: 1m, set: { 'windows_logical_disk_free_bytes{instance="w1:9182"}': 0 } }
       - { at: 5m59s, expect: { windows-host/space-left: healthy } }
       - { at: 6m, expect: { windows-host/space-left: critical } }
+  one instance is no target any more:
+    parameters: *three
+    remove: '{instance="w3:9182"}'
+    expect:
+      windows-host/up: warning
+      windows-host/memory: warning
+      windows-host/commit: warning
+      windows-host/space: warning
+      windows-host/space-left: warning
+      windows-host/clock: warning

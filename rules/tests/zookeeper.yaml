@@ -180,3 +180,12 @@ tests:
       - { at: 3m, set: { outstanding_requests: 0 }, expect: { zookeeper/requests: warning } }
       - { at: 3m59s, expect: { zookeeper/requests: warning } }
       - { at: 4m, expect: { zookeeper/requests: healthy } }
+  one instance is no target any more:
+    parameters: *three
+    remove: '{instance="z3:7000"}'
+    expect:
+      zookeeper/up: warning
+      zookeeper/serving: warning
+      zookeeper/latency: warning
+      zookeeper/requests: warning
+      zookeeper/files: warning

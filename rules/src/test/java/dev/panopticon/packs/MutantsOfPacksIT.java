@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 class MutantsOfPacksIT {
   /**
    * The share of mistakes that the tests notice at least. Most of the others are a dropped label or
-   * another {@code fold}: a test notices those only if a voter has several samples.
+   * another {@code fold}: a test notices those only if a voter has several samples. The rest are
+   * mostly changes of a query that hardly alter its result.
    */
   private static final double NOTICED = 0.98;
 
@@ -38,14 +39,14 @@ class MutantsOfPacksIT {
    */
   private static List<Path> testFiles() throws IOException {
     List<Path> chosen = new ArrayList<>();
-    try (Stream<Path> files = Files.list(Path.of("tests"))) {
+    try (Stream<Path> files = Files.walk(Path.of("tests"))) {
       for (Path file : files.filter(one -> one.toString().endsWith(".yaml")).sorted().toList()) {
         String rules =
             Files.readAllLines(file).stream()
                 .filter(line -> line.startsWith("rules: "))
                 .findFirst()
                 .orElseThrow();
-        if (TestSize.includes(rules, 8)) {
+        if (TestSize.includes(rules.replace("../../", "../"), 8)) {
           chosen.add(file);
         }
       }

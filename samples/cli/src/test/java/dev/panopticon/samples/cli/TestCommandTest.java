@@ -120,7 +120,7 @@ class TestCommandTest {
         .isEqualTo(
             """
             2 tests: 2 passed, 0 failed, 0 wrong
-            6 mistakes, 6 noticed
+            7 mistakes, 7 noticed
             """);
   }
 
