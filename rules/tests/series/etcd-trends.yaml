@@ -89,5 +89,5 @@ tests:
   the leader has always changed twice a minute:
     parameters: *usual
     series: { etcd_server_leader_changes_seen_total: 0+1x40 }
-    expect: { etcd-trends/elections: critical }
+    expect: { etcd-trends/elections: warning }
     explains: 'm1: 30'

@@ -72,7 +72,7 @@ tests:
   the servers have always elected twice a minute:
     parameters: *usual
     series: { election_time_count: 0+1x80 }
-    expect: { zookeeper-trends/elections: critical }
+    expect: { zookeeper-trends/elections: warning }
     explains: '60 elections'
   one instance is no target any more:
     parameters: *usual

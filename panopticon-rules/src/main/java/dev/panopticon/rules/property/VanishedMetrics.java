@@ -44,14 +44,17 @@ final class VanishedMetrics {
     List<String> unnoticed = new ArrayList<>();
     for (String metric : presentMetrics()) {
       List<String> readers =
-          before.keySet().stream().filter(path -> reads(before.get(path), metric)).toList();
+          before.entrySet().stream()
+              .filter(check -> reads(check.getValue(), metric))
+              .map(Map.Entry::getKey)
+              .toList();
       if (optional.contains(metric) || readers.isEmpty()) {
         continue;
       }
-      Map<String, CheckStatus> after = StatusComparison.checks(cluster.evaluate(without(metric)));
-      if (readers.stream()
-          .map(after::get)
-          .allMatch(one -> one != null && one.rating().isHealthy())) {
+      Map<String, CheckStatus> after =
+          new LinkedHashMap<>(StatusComparison.checks(cluster.evaluate(without(metric))));
+      after.keySet().retainAll(readers);
+      if (after.values().stream().allMatch(check -> check.rating().isHealthy())) {
         unnoticed.add(
             "without %s, still healthy: %s".formatted(metric, String.join(", ", readers)));
       }

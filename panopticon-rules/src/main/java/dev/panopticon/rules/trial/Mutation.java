@@ -73,9 +73,17 @@ record Mutation(List<String> keys, String text, Place place, String before, Stri
   }
 
   private boolean isOrHasChangedValue(Node value) {
-    return value.place().equals(place)
+    return isChanged(value)
         || (value instanceof Mapping inner
-            && inner.stream().anyMatch(entry -> entry.value().place().equals(place)));
+            && inner.stream().map(Entry::value).anyMatch(this::isChanged));
+  }
+
+  /** Tests with other parameters have read the file again, so their places are not equal. */
+  private boolean isChanged(Node value) {
+    Place other = value.place();
+    return other.line() == place.line()
+        && other.column() == place.column()
+        && other.source().name().equals(place.source().name());
   }
 
   /** Returns the keys of a check, or of a component, with this change. */

@@ -256,6 +256,20 @@ class SeriesTest {
     assertThat(survivors(folder.load(works + vanishes))).doesNotContain("cluster/voters: 1");
   }
 
+  @Test
+  void mutant_ofAnInheritedKey_isNoticedByATestWithOtherParameters() {
+    String tests =
+        """
+        it works: { expect: { cluster: healthy } }
+        one vanishes:
+          parameters: { least: 1 }
+          remove: 'web_up{instance="a:2"}'
+          expect: { web: unknown }
+        """;
+
+    assertThat(survivors(new TestFolder(path).load(tests))).doesNotContain("cluster/voters: 1");
+  }
+
   private static List<String> survivors(RuleTests tests) {
     assertThat(tests.run()).extracting(TestResult::details).allMatch(String::isEmpty);
     return tests.mutants().stream()
