@@ -72,6 +72,7 @@ public final class HouseRules {
             "DottedNameHint",
             "DurationHint",
             "MutationFinder",
+            "QueryMutants",
             // These rewrite the tokens of a query in any dialect.
             "QueryText",
             "HostGroupings");

@@ -43,7 +43,17 @@ public final class PackTestCost {
       String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
       String classes = System.getProperty("java.class.path");
       for (int round = 0; round < ROUNDS; round++) {
-        Cost ours = run(java, "-cp", classes, PackTestCost.class.getName(), "tests");
+        // The options are those of the launcher of the command.
+        Cost ours =
+            run(
+                java,
+                "-XX:TieredStopAtLevel=1",
+                "-XX:CompileThresholdScaling=5",
+                "-XX:+UseSerialGC",
+                "-cp",
+                classes,
+                PackTestCost.class.getName(),
+                "tests");
         Cost theirs = run("promtool", "test", "rules", file.toString());
         System.out.printf(
             "Panopticon: %s; promtool: %s; %.1f and %.1f times as fast%n",
