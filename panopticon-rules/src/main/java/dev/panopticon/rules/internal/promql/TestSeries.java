@@ -7,7 +7,6 @@ import dev.panopticon.core.internal.engine.Result;
 import dev.panopticon.core.internal.engine.SeriesNotation;
 import dev.panopticon.core.internal.engine.SeriesNotation.Point;
 import dev.panopticon.core.internal.engine.SeriesStore;
-import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
@@ -138,11 +137,7 @@ public final class TestSeries {
   }
 
   private static Answer answer(Query query, SeriesStore series, Instant at) {
-    QueryFacts facts = QueryFacts.of(query.text());
-    Result result =
-        facts
-            .derived(CompiledQuery.class, () -> CompiledQuery.of(facts.text()))
-            .evaluate(series, at.toEpochMilli());
+    Result result = CompiledQuery.of(query.text()).evaluate(series, at.toEpochMilli());
     if (result instanceof Result.Refusal refusal) {
       return Answer.failed(refusal.reason());
     }
