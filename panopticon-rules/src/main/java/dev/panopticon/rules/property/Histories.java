@@ -3,12 +3,14 @@ package dev.panopticon.rules.property;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.SampleText;
+import dev.panopticon.rules.internal.promql.UnreadSeries;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import net.jqwik.api.Arbitraries;
@@ -84,8 +86,8 @@ public final class Histories {
    * Returns a copy that also generates a counter. It starts at zero, and is never reset.
    *
    * @param series the metric and all labels, such as <code>requests_total{code="500"}</code>
-   * @throws IllegalArgumentException if that is no series or was added before, or the range is
-   *     empty, negative or not finite
+   * @throws IllegalArgumentException if that is no series, was added before or is read by no query,
+   *     or if the range is empty, negative or not finite
    */
   public Histories counter(String series, double minPerSecond, double maxPerSecond) {
     requireRange(minPerSecond, maxPerSecond);
@@ -100,8 +102,8 @@ public final class Histories {
    * Returns a copy that also generates a gauge. If both limits are equal, it is constant.
    *
    * @param series the metric and all labels, such as <code>up{job="shop",instance="a"}</code>
-   * @throws IllegalArgumentException if that is no series or was added before, or the range is
-   *     empty or not finite
+   * @throws IllegalArgumentException if that is no series, was added before or is read by no query,
+   *     or if the range is empty or not finite
    */
   public Histories gauge(String series, double min, double max) {
     requireRange(min, max);
@@ -117,7 +119,12 @@ public final class Histories {
 
   private Histories with(String name, Range range) {
     Map<Labels, Range> more = new LinkedHashMap<>(series);
-    if (more.put(History.labels(name), range) != null) {
+    Labels labels = History.labels(name);
+    Optional<String> unread = new UnreadSeries(cluster).of(labels);
+    if (unread.isPresent()) {
+      throw new IllegalArgumentException(unread.get());
+    }
+    if (more.put(labels, range) != null) {
       throw new IllegalArgumentException("the series %s was added before".formatted(name));
     }
     return new Histories(cluster, interval, scrapes, more);

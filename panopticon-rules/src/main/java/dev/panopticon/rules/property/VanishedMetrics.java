@@ -64,7 +64,7 @@ final class VanishedMetrics {
           """
           falsified: a metric that vanishes is not healthy
           %s
-          Look for 'or vector(0)', 'absent' and 'voters: 0'. Name a metric as optional if a working system may lack it."""
+          Look for 'or vector(0)', 'absent' and 'voters: 0'. If a working system may lack a metric, pass its name as a further argument."""
               .formatted(String.join("\n", unnoticed)));
     }
   }

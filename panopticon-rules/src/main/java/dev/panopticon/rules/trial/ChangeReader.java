@@ -50,7 +50,7 @@ import java.util.stream.Stream;
  */
 final class ChangeReader {
   static final String TRAFFIC_WITH_SERIES =
-      "use either 'traffic' or 'series', not both: write the counters of the requests as series";
+      "use either 'traffic' or 'series', not both: write the counters of the requests as series, or give the test its own 'samples', so that it inherits no series";
 
   private static final int MAX_LISTED = 5;
   private static final Pattern PATH = Pattern.compile("[\\w.-]+/[\\w./-]+");

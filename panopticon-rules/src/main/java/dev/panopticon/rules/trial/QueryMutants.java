@@ -99,10 +99,7 @@ final class QueryMutants {
     for (Grouping modifier : binary.matching()) {
       between.add("%s (%s)".formatted(modifier.keyword(), String.join(", ", modifier.labels())));
     }
-    add(
-        new Edit(binary.left().end(), binary.right().start(), between.toString()),
-        binary.operator(),
-        other);
+    add(Edit.between(binary.left(), binary.right(), between.toString()), binary.operator(), other);
   }
 
   private void add(Edit edit, String before, String after) {

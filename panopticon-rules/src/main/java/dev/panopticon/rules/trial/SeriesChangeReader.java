@@ -1,24 +1,21 @@
 package dev.panopticon.rules.trial;
 
 import dev.panopticon.core.internal.engine.SeriesNotation.Point;
-import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.sample.Labels;
-import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Selector;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.promql.TestSeries;
+import dev.panopticon.rules.internal.promql.UnreadSeries;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Problems;
 import dev.panopticon.rules.problem.Suggestion;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * Applies {@code remove}, {@code add} and {@code set} to the series of a test, so that computed
@@ -112,31 +109,26 @@ final class SeriesChangeReader {
                 series = series.with(labels).with(labels::equals, from, new Point.Value(value)));
   }
 
-  /**
-   * Reports a misspelt metric. Labels are not compared, because a test may add a series to show
-   * that the queries leave it out.
-   */
+  /** Reports a misspelt metric, and a new series that lacks a label of the queries. */
   private void requireRead(Scalar key) {
+    unread(key, series.labels(), rules)
+        .ifPresent(why -> problems.add(Code.TEST_SERIES_UNASKED, key.place(), why));
+  }
+
+  /** Returns why no query reads what a key selects or adds, or empty if one may. */
+  static Optional<String> unread(Scalar key, Collection<Labels> series, ChangeReader.Rules rules) {
     String metric = ChangeReader.metric(key.text());
-    List<QueryFacts> queries =
-        rules.cluster().queries().stream().map(Query::text).map(QueryFacts::of).toList();
-    boolean mayBeRead =
-        !metric.matches("[\\w:]+")
-            || rules.cluster().discovery().isPresent()
-            || queries.stream().anyMatch(query -> query.reads(metric))
-            || queries.stream()
-                .flatMap(query -> query.selectors().stream())
-                .anyMatch(selector -> selector.name().isEmpty());
-    if (!mayBeRead && !rules.packs().noteMetric(metric, key)) {
-      Set<String> read =
-          queries.stream()
-              .flatMap(query -> query.metrics().stream())
-              .collect(Collectors.toCollection(TreeSet::new));
-      problems.add(
-          Code.TEST_SERIES_UNASKED,
-          key.place(),
-          "no query of the rules reads '%s', so this changes nothing%s"
-              .formatted(metric, Suggestion.of(metric, read)));
+    if (!metric.matches("[\\w:]+")) {
+      return Optional.empty();
     }
+    UnreadSeries unread = new UnreadSeries(rules.cluster());
+    List<Labels> selected = SeriesReader.selected(key.text(), series);
+    List<Optional<String>> reasons =
+        selected.isEmpty()
+            ? List.of(unread.ofMetric(metric))
+            : selected.stream().map(unread::of).toList();
+    return reasons.stream().allMatch(Optional::isPresent) && !rules.packs().noteMetric(metric, key)
+        ? reasons.get(0)
+        : Optional.empty();
   }
 }

@@ -16,6 +16,7 @@ import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Place;
 import dev.panopticon.rules.problem.Problems;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Reads the keys {@code series} and {@code interval} of one file and of its tests. */
@@ -41,6 +43,7 @@ final class SeriesReader {
   private final boolean hasSharedSeries;
   private final Duration sharedInterval;
   private final Map<Labels, List<Point>> shared = new LinkedHashMap<>();
+  private final List<Scalar> sharedKeys;
   private int values;
 
   /** Reads what a file states for all its tests. The default interval is that of promtool. */
@@ -48,6 +51,19 @@ final class SeriesReader {
     hasSharedSeries = file.has(SERIES);
     sharedInterval = interval(file, problems).orElse(Duration.ofMinutes(1));
     read(file, List.of(), shared, problems);
+    sharedKeys = file.section(SERIES).stream().map(Entry::key).toList();
+  }
+
+  /** Reports the series of the file that no test reads. Parameters can change the queries. */
+  void requireRead(List<ChangeReader.Rules> tested, Problems problems) {
+    for (Scalar key : sharedKeys) {
+      Function<ChangeReader.Rules, Optional<String>> unread =
+          rules -> SeriesChangeReader.unread(key, shared.keySet(), rules);
+      if (!tested.isEmpty() && tested.stream().map(unread).allMatch(Optional::isPresent)) {
+        problems.add(
+            Code.TEST_SERIES_UNASKED, key.place(), unread.apply(tested.get(0)).orElseThrow());
+      }
+    }
   }
 
   /** Returns whether the queries of a test run on series. */
@@ -101,10 +117,21 @@ final class SeriesReader {
       Map<Labels, List<Point>> series,
       Problems problems) {
     Set<Labels> added = new HashSet<>();
+    Map<String, List<Labels>> earlier = new LinkedHashMap<>();
     for (Entry entry : keys.map(SERIES).stream().flatMap(Mapping::stream).toList()) {
       List<Point> points = points(entry, problems);
       List<Labels> selected = selected(entry.name(), inherited);
       selected.forEach(labels -> series.put(labels, points));
+      earlier.forEach(
+          (key, own) -> {
+            if (!own.isEmpty() && selected.containsAll(own)) {
+              problems.add(
+                  Code.TEST_SAMPLES,
+                  entry.key().place(),
+                  "this replaces all values of '%s': write the wider key first".formatted(key));
+            }
+          });
+      earlier.put(entry.name(), selected);
       if (selected.isEmpty()) {
         try {
           Labels labels = Labels.of(SeriesNotation.labels(entry.name()).pairs());
@@ -123,7 +150,7 @@ final class SeriesReader {
     }
   }
 
-  private static List<Labels> selected(String selector, List<Labels> series) {
+  static List<Labels> selected(String selector, Collection<Labels> series) {
     try {
       return series.isEmpty()
           ? List.of()

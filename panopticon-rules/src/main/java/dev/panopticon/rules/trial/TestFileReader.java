@@ -110,6 +110,7 @@ final class TestFileReader {
       }
     }
     given.answers().ifPresent(this::requireAsked);
+    given.series().requireRead(tested, problems);
     if (!tested.isEmpty()) {
       new TrafficReader(tested.get(0).cluster(), List.of(), problems)
           .read(

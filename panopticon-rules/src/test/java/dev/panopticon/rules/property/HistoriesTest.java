@@ -80,6 +80,14 @@ class HistoriesTest {
   }
 
   @Example
+  void seriesThatNoQueryReads_isRejected() throws IOException {
+    Histories none = histories(rules(SHARE));
+
+    assertThatThrownBy(() -> none.counter("reject_total{instance=\"a\"}", 0, 1))
+        .hasMessageContaining("no query of the rules reads 'reject_total'");
+  }
+
+  @Example
   void histories_stayInTheirRanges_andPrintTestsThatPass() throws IOException {
     Histories all =
         histories(rules(SHARE))

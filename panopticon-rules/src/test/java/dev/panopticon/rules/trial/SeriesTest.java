@@ -113,7 +113,44 @@ class SeriesTest {
         .contains("at 20m: uploads: expected warning, was critical")
         .containsSubsequence(ALL + " / " + REJECTED + " gave\n", "{instance=\"u1:80\"} 5");
     assertThat(uploads("rate(uploads_total[1s])").details())
-        .contains("rate(uploads_total[1s]) gave no samples");
+        .contains("a range of 1s needs two samples: use an 'interval' of at most 500ms");
+    assertThat(uploads("rate(uploads_total{state=\"lost\"}[3m]) + " + ALL).details())
+        .contains("gave no samples");
+  }
+
+  @Test
+  void firstScrape_isNoFailureOfARate() {
+    String rules = RULES.formatted(SHARE) + "    recover-for: 5m\n";
+    String tests =
+        MORE_AND_MORE.replace(
+            "steps:\n", "steps:\n      - { at: 2m, expect: { uploads: unknown } }\n");
+
+    assertThat(load(rules, tests).run().get(0).details()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          drop_total{job="shop"}   | no query of the rules reads 'drop_total', so this changes nothing
+          drops_total{jb="shop"}   | they select job="shop"
+          drops_total{job="shops"} | they select job="shop"
+          """)
+  void seriesThatNoQueryReads_isAMistake(String series, String message) {
+    String rules = RULES.formatted("rate(drops_total{job=\"shop\"}[3m]) or vector(0)");
+    String values = "series: { '%s': 0+6000x20 }".formatted(series);
+    String expectation = "expect: { uploads: critical }";
+
+    assertThat(
+            load(rules, "tests:\n  it: { %s, %s }".formatted(values, expectation))
+                .run()
+                .get(0)
+                .details())
+        .contains(message);
+    assertThatThrownBy(() -> load(rules, "%s\ntests:\n  it: { %s }".formatted(values, expectation)))
+        .hasMessageContaining(message);
   }
 
   @ParameterizedTest
@@ -157,6 +194,8 @@ class SeriesTest {
           series: { waiting: 1+x3 }            | :9:24: error: '1+x3' is not a value
           series: { waiting: [1, 2] }          | :9:24: error: the series 'waiting' needs values in one string
           series: { waiting: 1x100000 }        | :9:24: error: a series can have at most 100000 values
+          series: { waiting: 1x2000000000 }    | :9:24: error: a series can have at most 100000 values
+          series: { 'waiting{kind="post"}': 9, waiting: 1 } | error: this replaces all values of 'waiting{kind="post"}'
           series: { 'rate(waiting)': 1 }       | :9:16: error: 'rate(waiting)' is not a series
           series: { 'room{a=~"b"}': 1 }        | :9:16: error: 'room{a=~"b"}' is not a series
           series: { wating: 1x20 }             | :9:15: error: no query of the rules reads 'wating', so this changes nothing

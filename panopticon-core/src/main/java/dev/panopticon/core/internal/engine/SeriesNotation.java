@@ -33,7 +33,7 @@ public final class SeriesNotation {
   private static final String NUMBER = "(?:(?:\\d++\\.?\\d*+|\\.\\d++)(?:e[+-]?\\d++)?|inf|nan)";
   private static final Pattern TERM =
       Pattern.compile(
-          "(?i)(?<start>_|[+-]?%s)(?:(?<step>[+-]%s)?x(?<times>\\d{1,9}))?"
+          "(?i)(?<start>_|[+-]?%s)(?:(?<step>[+-]%s)?x(?<times>\\d{1,18}))?"
               .formatted(NUMBER, NUMBER));
 
   private SeriesNotation() {}
@@ -124,12 +124,12 @@ public final class SeriesNotation {
     }
     String times = parts.group("times");
     if (term.startsWith("_")) {
-      int count = times == null ? 1 : Integer.parseInt(times);
+      int count = times == null ? 1 : count(times);
       requireRoom(points, count);
       points.addAll(Collections.nCopies(count, Point.Gap.MISSING));
       return;
     }
-    int count = times == null ? 1 : Integer.parseInt(times) + 1;
+    int count = times == null ? 1 : count(times) + 1;
     requireRoom(points, count);
     double value = number(parts.group("start"), term);
     double step = parts.group("step") == null ? 0 : number(parts.group("step"), term);
@@ -137,6 +137,10 @@ public final class SeriesNotation {
       points.add(new Point.Value(value));
       value += step;
     }
+  }
+
+  private static int count(String times) {
+    return (int) Math.min(Long.parseLong(times), MAX_POINTS + 1L);
   }
 
   private static double number(String text, String term) {

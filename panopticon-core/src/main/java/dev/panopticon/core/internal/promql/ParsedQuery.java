@@ -27,6 +27,11 @@ public record ParsedQuery(String text, PromqlExpression root) {
       return new Edit(part.start(), part.end(), text);
     }
 
+    /** Returns the edit that replaces what is between two parts. */
+    public static Edit between(Span first, Span second, String text) {
+      return new Edit(/* start= */ first.end(), /* end= */ second.start(), text);
+    }
+
     /** Returns the edit that replaces the value of a matcher, with its quotes. */
     public static Edit replaceValue(Matcher matcher, String quoted) {
       return new Edit(matcher.valueStart(), matcher.end(), quoted);

@@ -7,6 +7,8 @@ import dev.panopticon.core.internal.engine.Result;
 import dev.panopticon.core.internal.engine.SeriesNotation;
 import dev.panopticon.core.internal.engine.SeriesNotation.Point;
 import dev.panopticon.core.internal.engine.SeriesStore;
+import dev.panopticon.core.internal.promql.QueryFacts;
+import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
@@ -24,6 +26,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -131,9 +134,40 @@ public final class TestSeries {
     SeriesStore series = store();
     Map<Query, Answer> answers = new LinkedHashMap<>();
     for (Query query : queries) {
-      answers.computeIfAbsent(query, first -> answer(query, series, at));
+      answers.computeIfAbsent(
+          query, first -> unobserved(query, at).orElseGet(() -> answer(query, series, at)));
     }
     return new Snapshot(at, answers, List.of(), replicas);
+  }
+
+  /**
+   * A change needs two samples, so its query is unknown if none of its ranges has two scrapes. It
+   * may fall back on the longest one.
+   */
+  private Optional<Answer> unobserved(Query query, Instant at) {
+    long previousScrape = (at.toEpochMilli() / interval.toMillis() - 1) * interval.toMillis();
+    QueryFacts facts = QueryFacts.of(query.text());
+    return facts.ranges().stream()
+        .max(Duration::compareTo)
+        .filter(
+            range -> previousScrape < 0 || previousScrape <= at.toEpochMilli() - range.toMillis())
+        .filter(
+            range ->
+                facts.uses(
+                    "rate", "irate", "increase", "delta", "idelta", "deriv", "predict_linear"))
+        .map(
+            range ->
+                previousScrape < 0
+                    ? "a range needs two samples, so it is unknown before the second"
+                    : "a range of %s needs two samples: use an 'interval' of at most %s"
+                        .formatted(Durations.print(range), Durations.print(range.dividedBy(2))))
+        .map(
+            cause ->
+                new Answer.Failed(
+                    cause,
+                    Answer.Trouble.NO_ANSWER,
+                    /* isWrongQuery= */ false,
+                    Answer.Gap.REFILLING));
   }
 
   private static Answer answer(Query query, SeriesStore series, Instant at) {
