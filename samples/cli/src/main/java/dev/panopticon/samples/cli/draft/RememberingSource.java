@@ -25,7 +25,7 @@ final class RememberingSource implements SampleSource {
 
   @Override
   public Snapshot fetch(Collection<Query> queries) {
-    return remembered(queries, server::fetch);
+    return remembered(queries, server);
   }
 
   @Override
