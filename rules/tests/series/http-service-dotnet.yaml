@@ -14,7 +14,7 @@ series:
   'http_request_duration_seconds_sum{job="shop",instance="s2:8080",endpoint="/cart",code="200"}': 0+12x160
   'http_requests_received_total{job="shop",instance="s1:8080",endpoint="/health",code="200"}': 0+3x160
   'http_requests_received_total{job="shop",instance="s2:8080",endpoint="/health",code="200"}': 0+3x160
-  'http_client_request_duration_seconds_count{job="web",instance="w1:8080",server_address="shop",code="200"}': 0+600x160
+  'http_client_request_duration_seconds_count{job="web",instance="w1:8080",server_address="shop",http_response_status_code="200"}': 0+600x160
 tests:
   all is well:
     parameters: &usual { http_job: shop, http_instances: 2 }
