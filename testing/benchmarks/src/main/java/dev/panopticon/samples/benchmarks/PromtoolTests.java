@@ -22,16 +22,36 @@ import org.yaml.snakeyaml.Yaml;
 final class PromtoolTests {
   private PromtoolTests() {}
 
-  /** Writes the file, and returns the number of queries in it. */
+  /** Writes the file for promtool 3, and returns the number of queries in it. */
   static int write(List<RuleTest> tests, Path file) throws IOException {
+    return write(tests, file, false);
+  }
+
+  /**
+   * Writes the file for promtool 2, and returns the number of queries in it.
+   *
+   * <p>That version compares results exactly, so they are rounded to thousandths. Its ranges
+   * include a sample at their very start, so the queries run a millisecond after the last scrape.
+   */
+  static int writeForVersion2(List<RuleTest> tests, Path file) throws IOException {
+    return write(tests, file, true);
+  }
+
+  private static int write(List<RuleTest> tests, Path file, boolean isVersion2) throws IOException {
     List<Map<String, Object>> groups = new ArrayList<>();
     int queries = 0;
     for (RuleTest test : tests) {
-      TestSeries.Source source = (TestSeries.Source) test.source();
-      TestSeries series = source.series();
+      TestSeries.Source tested = (TestSeries.Source) test.source();
+      TestSeries series = tested.series();
+      TestSeries.Source source =
+          isVersion2 ? new TestSeries.Source(series, tested.at().plusMillis(1)) : tested;
+      List<Query> asked =
+          cluster(test).discover(source).queries().stream()
+              .map(query -> isVersion2 ? inThousandths(query) : query)
+              .toList();
       List<Map<String, Object>> expected = new ArrayList<>();
       source
-          .fetch(cluster(test).discover(source).queries())
+          .fetch(asked)
           .answers()
           .forEach((query, answer) -> expected.add(expectation(query, answer, source)));
       queries += expected.size();
@@ -50,8 +70,14 @@ final class PromtoolTests {
               "promql_expr_test",
               expected));
     }
-    Files.writeString(file, new Yaml().dump(Map.of("fuzzy_compare", true, "tests", groups)));
+    Map<String, Object> keys =
+        isVersion2 ? Map.of("tests", groups) : Map.of("fuzzy_compare", true, "tests", groups);
+    Files.writeString(file, new Yaml().dump(keys));
     return queries;
+  }
+
+  private static Query inThousandths(Query query) {
+    return Query.of("round(1000 * (" + query.text() + "))");
   }
 
   private static Cluster cluster(RuleTest test) throws IOException {

@@ -10,14 +10,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The series of the packs' rule tests give the same results in a real Prometheus. */
 class PromtoolTestsIT {
-  @Test
-  void queriesOfThePacks_onTheSeriesOfTheirTests_giveWhatPromtoolComputes(@TempDir Path folder)
-      throws Exception {
+  @ParameterizedTest
+  @EnumSource(Generation.class)
+  void queriesOfThePacks_onTheSeriesOfTheirTests_giveWhatPromtoolComputes(
+      Generation generation, @TempDir Path folder) throws Exception {
     List<RuleTest> tests =
         RuleTests.load(Path.of("../../rules/tests/series")).stream()
             .filter(test -> TestSize.includes(test.file().getFileName() + test.name(), 8))
@@ -25,10 +27,14 @@ class PromtoolTestsIT {
     Path file = folder.resolve("tests.yml");
     Path log = folder.resolve("promtool.log");
 
-    assertThat(PromtoolTests.write(tests, file)).isGreaterThan(100);
+    int queries =
+        generation == Generation.STABLE
+            ? PromtoolTests.writeForVersion2(tests, file)
+            : PromtoolTests.write(tests, file);
+
+    assertThat(queries).isGreaterThan(100);
     Process promtool =
-        new ProcessBuilder(
-                Generation.CURRENT.promtool().toString(), "test", "rules", file.toString())
+        new ProcessBuilder(generation.promtool().toString(), "test", "rules", file.toString())
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
             .start();
