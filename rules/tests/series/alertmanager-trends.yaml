@@ -37,3 +37,6 @@ tests:
   the clock is corrected, and moves an old start time:
     series: { process_start_time_seconds: -9000+40x40 }
     expect: { alertmanager-trends/restarts: healthy }
+  one instance has restarted twice:
+    series: { 'process_start_time_seconds{instance="a1:9093"}': 0x23 720 720 780x14 }
+    expect: { alertmanager-trends/restarts: healthy }

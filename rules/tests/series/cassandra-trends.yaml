@@ -78,3 +78,17 @@ tests:
       cassandra_client_request_unavailable_exceptions_total: _x37 4x3
       cassandra_storage_exceptions_total: _x37 7x3
     expect: { cassandra-trends/unavailable: healthy, cassandra-trends/exceptions: healthy }
+  one node fails its reads, and none of its writes:
+    parameters: { cassandra_nodes: 3, cassandra_timeouts: 1, cassandra_failures: 1 }
+    series:
+      'cassandra_client_request_unavailable_exceptions_total{instance="c1:9500"}': 0+1x40
+      'cassandra_client_request_unavailable_exceptions_total{job="cassandra",instance="c1:9500",operation="write"}': 0x40
+      'cassandra_client_request_timeouts_total{instance="c1:9500"}': 0+60x40
+      'cassandra_client_request_failures_total{instance="c1:9500"}': 0+2x40
+    expect: { cassandra-trends/unavailable: critical }
+    explains: ['c1: 10 requests', 'c1: 2 ', 'c1: 4 ']
+  the storage throws many exceptions at once:
+    parameters: *usual
+    series: { 'cassandra_storage_exceptions_total{instance="c1:9500"}': 0x38 5000x1 }
+    expect: { cassandra-trends/exceptions: warning }
+    explains: 'c1: 5000 exceptions'

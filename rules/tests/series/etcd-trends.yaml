@@ -91,3 +91,9 @@ tests:
     series: { etcd_server_leader_changes_seen_total: 0+1x40 }
     expect: { etcd-trends/elections: warning }
     explains: 'm1: 30'
+  the trips to one of two peers are slow:
+    parameters: *usual
+    series:
+      'etcd_network_peer_round_trip_time_seconds_count{job="etcd",instance="m1:2379",To="91bc3c39"}': 0+2x40
+      'etcd_network_peer_round_trip_time_seconds_bucket{job="etcd",instance="m1:2379",To="91bc3c39",le="0.1024"}': 0x40
+    expect: { etcd-trends/round-trips/m1: warning, etcd-trends/round-trips/m2: healthy }

@@ -61,3 +61,17 @@ tests:
       kubernetes-api-trends/certificates: unknown
       kubernetes-api-trends/aggregated: unknown
       kubernetes-api-trends/terminated: unknown
+  certificates expire this week, and Prometheus 2 stores the bound without a fraction:
+    parameters: *usual
+    series:
+      'apiserver_client_certificate_expiration_seconds_bucket{le="604800.0"}': stale
+      'apiserver_client_certificate_expiration_seconds_bucket{job="apiserver",instance="k1:6443",le="604800"}': 0+300x40
+      'apiserver_client_certificate_expiration_seconds_bucket{job="apiserver",instance="k2:6443",le="604800"}': 0+300x40
+    expect: { kubernetes-api-trends/certificates: warning }
+  one of two aggregated APIs has been down for five minutes:
+    parameters: *usual
+    series:
+      'aggregator_unavailable_apiservice{name="v1beta1.metrics.k8s.io"}': 0x30 1x9
+      'aggregator_unavailable_apiservice{job="apiserver",instance="k1:6443",name="v1."}': 0x40
+    expect: { kubernetes-api-trends/aggregated: warning }
+    explains: 'k1: 50 %'

@@ -104,3 +104,29 @@ tests:
       'kube_node_status_condition{node="n1",status="true"}': 1x70 0x9
       'kube_node_spec_unschedulable{node="n1"}': 0x76 1x3
     expect: { kubernetes-nodes-trends/cordoned: warning }
+  a tenth of the looks are late, and Prometheus 2 stores the bound without a fraction:
+    parameters: *usual
+    series:
+      'kubelet_pleg_relist_duration_seconds_bucket{instance="n1:10250"}': stale
+      'kubelet_pleg_relist_duration_seconds_bucket{job="kubelet",instance="n1:10250",le="10"}': 0+27x80
+    expect: { kubernetes-nodes-trends/relist/n1: warning, kubernetes-nodes-trends/relist/n2: healthy }
+    explains: 'looks = 1, fast = 0.9'
+  a pod that two exporters report counts once, and pods that do not run do not count:
+    parameters: *usual
+    set: { kube_node_status_capacity: 2, 'kube_pod_status_phase{pod="db-1",phase="Running"}': 0 }
+    add:
+      'kube_pod_info{job="kube-state-metrics",instance="state2:8080",namespace="shop",pod="db-0",node="n1"}': 1
+      'kube_pod_status_phase{job="kube-state-metrics",instance="state2:8080",namespace="shop",pod="db-0",phase="Running"}': 1
+      'kube_pod_info{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="done",node="n1"}': 1
+      'kube_pod_status_phase{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="done",phase="Running"}': 0
+      'kube_pod_status_phase{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="unscheduled",phase="Running"}': 0
+    series: { 'kube_pod_info{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="unscheduled"}': 1x80 }
+    expect: { kubernetes-nodes-trends/pods/n1: healthy, kubernetes-nodes-trends/pods/n2: healthy }
+  the nodes of pods are not reported, which is not free room:
+    parameters: *usual
+    remove: kube_pod_info
+    expect: { kubernetes-nodes-trends/pods: unknown }
+  the phases of pods are not reported, which is not free room:
+    parameters: *usual
+    remove: kube_pod_status_phase
+    expect: { kubernetes-nodes-trends/pods: unknown }

@@ -35,3 +35,10 @@ tests:
     parameters: *usual
     remove: '{instance="k2:6443"}'
     expect: { kubernetes-trends/failures: warning, kubernetes-trends/latency: warning }
+  requests are fast, and Prometheus 2 stores the bound without a fraction:
+    parameters: *usual
+    series:
+      'apiserver_request_duration_seconds_bucket{le="1.0"}': stale
+      'apiserver_request_duration_seconds_bucket{job="apiserver",instance="k1:6443",verb="GET",resource="pods",le="1"}': 0+600x40
+      'apiserver_request_duration_seconds_bucket{job="apiserver",instance="k2:6443",verb="GET",resource="pods",le="1"}': 0+600x40
+    expect: { kubernetes-trends/latency: healthy }

@@ -97,3 +97,35 @@ tests:
     parameters: *usual
     set: { 'node_md_state{state="active"}': 0, 'node_md_state{state="inactive"}': 1 }
     expect: { linux-host-pressure-trends/raid-stopped: healthy }
+  one processor is half busy and waits for a fifth of its time, and the other is idle:
+    parameters: { hosts: 1, cpu_busy: 0.2, cpu_waiting: 0.05 }
+    series:
+      'node_cpu_seconds_total{cpu="0",mode="idle"}': 0+15x40
+      'node_cpu_seconds_total{cpu="1",mode="idle"}': 0+30x40
+      'node_cpu_seconds_total{cpu="0",mode="iowait"}': 0+6x40
+      'node_cpu_seconds_total{cpu="1",mode="iowait"}': 0x40
+      'node_cpu_seconds_total{mode="steal"}': 0x40
+    expect: { linux-host-pressure-trends/busy: warning, linux-host-pressure-trends/waiting: warning }
+    explains: ['h1: 25 %', 'h1: 10 %']
+  a tenth of the packets are damaged, beside a device without any:
+    parameters: *usual
+    series:
+      'node_network_receive_errs_total{device="eth0"}': 0+300x40
+      'node_network_receive_errs_total{job="node",instance="h1:9100",device="lo"}': 0x40
+      'node_network_receive_packets_total{job="node",instance="h1:9100",device="lo"}': 0x40
+    expect: { linux-host-pressure-trends/network: warning }
+    explains: 'received = 0.1,'
+  one of two units has failed:
+    parameters: *usual
+    add: { 'node_systemd_unit_state{job="node",instance="h1:9100",name="backup.service",state="failed"}': 1 }
+    expect: { linux-host-pressure-trends/units: warning }
+  the collector of arrays fails on a machine that never had one:
+    parameters: *usual
+    set: { 'node_scrape_collector_success{collector="mdadm"}': 0 }
+    remove: [node_md_disks, node_md_state]
+    expect: { linux-host-pressure-trends/raid-disks: healthy }
+  processes have been killed for longer than the range:
+    parameters: *usual
+    series: { node_vmstat_oom_kill: 0+30x80 }
+    expect: { linux-host-pressure-trends/killed: warning }
+    explains: 'h1: 1800 processes'

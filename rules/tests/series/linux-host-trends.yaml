@@ -58,3 +58,20 @@ tests:
     parameters: *usual
     remove: '{__name__=~".+"}'
     expect: { linux-host-trends/remounted: unknown }
+  file systems that are new, unmounted, read-only or in memory have no forecast:
+    parameters: *usual
+    series:
+      'node_filesystem_avail_bytes{job="node",instance="h1:9100",device="/dev/sdb1",mountpoint="/new",fstype="ext4"}': _x110 900-60x10
+      'node_filesystem_size_bytes{job="node",instance="h1:9100",device="/dev/sdb1",mountpoint="/new",fstype="ext4"}': _x110 1000x10
+      'node_filesystem_avail_bytes{job="node",instance="h1:9100",device="/dev/sdc1",mountpoint="/gone",fstype="ext4"}': 9000-120x50 stale
+      'node_filesystem_size_bytes{job="node",instance="h1:9100",device="/dev/sdc1",mountpoint="/gone",fstype="ext4"}': 10000x50 stale
+      'node_filesystem_avail_bytes{job="node",instance="h1:9100",device="/dev/sdd1",mountpoint="/image",fstype="ext4"}': 0x120
+      'node_filesystem_size_bytes{job="node",instance="h1:9100",device="/dev/sdd1",mountpoint="/image",fstype="ext4"}': 2000x120
+      'node_filesystem_readonly{job="node",instance="h1:9100",device="/dev/sdd1",mountpoint="/image",fstype="ext4"}': 1x120
+      'node_filesystem_avail_bytes{job="node",instance="h1:9100",device="tmpfs",mountpoint="/run",fstype="tmpfs"}': 400000-3000x120
+      'node_filesystem_size_bytes{job="node",instance="h1:9100",device="tmpfs",mountpoint="/run",fstype="tmpfs"}': 500000x120
+    expect: { linux-host-trends/filling: healthy }
+  a full disk gains a byte each second:
+    parameters: *usual
+    series: { node_filesystem_avail_bytes: 0+60x240, node_cpu_seconds_total: 0+24x240 }
+    expect: { linux-host-trends/filling: healthy }

@@ -23,3 +23,8 @@ tests:
       'mongodb_ss_repl_isWritablePrimary{job="mongodb",instance="m3:9216",rs_nm="rs0",rs_state="1"}': _x33 1x7
     expect: { mongodb-trends/elections: warning }
     explains: '1 change, m3: 1 change'
+  the primary steps down, and its labels stay the same:
+    parameters: *usual
+    series: { 'mongodb_ss_repl_isWritablePrimary{instance="m1:9216"}': 1x30 0x9 }
+    expect: { mongodb-trends/elections/m1: warning, mongodb-trends/elections/m3: healthy }
+    explains: 'm1: 1 change'

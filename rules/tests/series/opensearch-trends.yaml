@@ -25,3 +25,8 @@ tests:
     parameters: *usual
     series: { 'opensearch_threadpool_threads_count{type="rejected"}': 0+1x20 320+300x19 }
     expect: { opensearch-trends/rejections: warning }
+  one of two circuit breakers trips:
+    parameters: *usual
+    series: { 'opensearch_circuitbreaker_tripped_count{job="opensearch",instance="o1:9200",name="request"}': 0+1x40 }
+    expect: { opensearch-trends/breakers: warning }
+    explains: 'o1: 10 requests'

@@ -42,3 +42,19 @@ tests:
     parameters: *usual
     remove: '{__name__=~".+"}'
     expect: { patroni-trends/replica-lag: unknown }
+  the clock of one member is ahead, and another has lost the store:
+    parameters: *usual
+    series:
+      'patroni_dcs_last_seen{instance="p1:8008"}': 500+30x40
+      'patroni_dcs_last_seen{instance="p2:8008"}': 0+30x36 1100x3
+    expect: { patroni-trends/dcs-seen/p1: healthy, patroni-trends/dcs-seen/p2: warning }
+    explains: 'p2: 1 min 40 s'
+  a member without PostgreSQL has no timeline, and another is one behind:
+    parameters: *usual
+    set: { 'patroni_postgres_timeline{instance="p2:8008"}': 3, 'patroni_postgres_timeline{instance="p3:8008"}': 0 }
+    expect: { patroni-trends/timelines: warning }
+    explains: 'cluster: 1,'
+  no member tells its timeline:
+    parameters: *usual
+    remove: patroni_postgres_timeline
+    expect: { patroni-trends/timelines: unknown }

@@ -37,3 +37,8 @@ tests:
       'prometheus_agent_samples_appended_total{job="prometheus",instance="p1:9090",type="float"}': 0+30000x40
     add: { 'prometheus_agent_active_series{job="prometheus",instance="p1:9090"}': 1000 }
     expect: { prometheus-flow-trends/remote-behind: healthy }
+  one remote store is in time, and another was never reached since the start:
+    set: { process_start_time_seconds: 400 }
+    add: { 'prometheus_remote_storage_samples_pending{job="prometheus",instance="p1:9090",remote_name="new",url="http://new/push"}': 5 }
+    expect: { prometheus-flow-trends/remote-behind: critical }
+    explains: 'behind = 800'

@@ -94,3 +94,22 @@ tests:
   the clock is corrected, and moves an old start time:
     series: { process_start_time_seconds: -9000+40x40 }
     expect: { prometheus-flow-trends/restarts: healthy }
+  one remote store rejects samples, and another gets none:
+    series:
+      'prometheus_remote_storage_samples_failed_total{remote_name="far"}': 0+3x40
+      'prometheus_remote_storage_samples_total{remote_name="far"}': 0+27x40
+      'prometheus_remote_storage_samples_failed_total{job="prometheus",instance="p1:9090",remote_name="new",url="http://new/push"}': 0x40
+      'prometheus_remote_storage_samples_total{job="prometheus",instance="p1:9090",remote_name="new",url="http://new/push"}': 0x40
+    expect: { prometheus-flow-trends/remote-write: critical }
+    explains: 'lost = 0.1)'
+  the remote store is half a minute behind:
+    series: { prometheus_remote_storage_queue_highest_sent_timestamp_seconds: -30+30x40 }
+    expect: { prometheus-flow-trends/remote-behind: healthy }
+  counters of failures have grown for longer than their ranges:
+    series:
+      prometheus_tsdb_reloads_failures_total: 0+30x480
+      prometheus_tsdb_compactions_failed_total: 0+30x480
+      prometheus_tsdb_head_samples_appended_total: 0+30x480
+      prometheus_sd_refresh_failures_total: 0+30x480
+    expect: { prometheus-flow-trends/blocks: warning, prometheus-flow-trends/discovery: warning }
+    explains: ['reloads = 10800, compactions = 10800', 'appended = 1, refreshes = 600,']

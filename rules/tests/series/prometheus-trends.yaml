@@ -50,3 +50,14 @@ tests:
   half of the alerts are not delivered:
     series: { prometheus_notifications_errors_total: 0x20 5+5x19 }
     expect: { prometheus-trends/sends: critical }
+  one Alertmanager fails a tenth of the alerts:
+    series: { 'prometheus_notifications_errors_total{alertmanager="http://a1:9093/api/v2/alerts"}': 0+1x40 }
+    expect: { prometheus-trends/sends: warning }
+    explains: 'some = 0.1, every = 0,'
+  there are no alerts to send:
+    series: { prometheus_notifications_sent_total: 0x40 }
+    expect: { prometheus-trends/sends: healthy }
+  nothing is delivered, and Prometheus 3.10 counts nothing as sent:
+    series: { prometheus_notifications_sent_total: 0x40, prometheus_notifications_errors_total: 0+30x40 }
+    expect: { prometheus-trends/sends: critical }
+    explains: 'some = 1, every = 1,'

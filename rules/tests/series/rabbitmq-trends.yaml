@@ -44,3 +44,13 @@ tests:
     parameters: *usual
     series: { rabbitmq_global_messages_acknowledged_total: 0+100x60 6000x19 }
     expect: { rabbitmq-trends/stalled: warning }
+  full disks have gained a byte each second for four hours:
+    parameters: *usual
+    series: { rabbitmq_disk_space_available_bytes: 0+30x480 }
+    expect: { rabbitmq-trends/filling: warning }
+    explains: 'in_a_day = 100800,'
+  full disks are ten minutes old, so their free space stands in for the forecast:
+    parameters: *usual
+    series: { rabbitmq_disk_space_available_bytes: _x60 0+30x20 }
+    expect: { rabbitmq-trends/filling: warning }
+    explains: 'in_a_day = 600,'

@@ -32,3 +32,15 @@ tests:
       'redis_errors_total{job="redis",instance="r1:9121",err="OOM"}': 0+30x36 1080x3
       'redis_errors_total{job="redis",instance="r2:9121",err="OOM"}': 0+30x36 1080x3
     expect: { redis-trends/writes: healthy }
+  one server rejects six connections a minute:
+    parameters: *usual
+    series: { 'redis_rejected_connections_total{instance="r1:9121"}': 0+3x40 }
+    expect: { redis-trends/rejected: warning }
+    explains: 'r1: 6 clients'
+  one server refuses writes, and the other stopped doing so two minutes ago:
+    parameters: *usual
+    series:
+      'redis_errors_total{job="redis",instance="r1:9121",err="OOM"}': 0+30x40
+      'redis_errors_total{job="redis",instance="r2:9121",err="OOM"}': 0+30x36 1080x3
+    expect: { redis-trends/writes/r1: critical, redis-trends/writes/r2: healthy }
+    explains: 'r1: 60 writes'

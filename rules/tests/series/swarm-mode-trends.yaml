@@ -57,3 +57,8 @@ tests:
     parameters: *usual
     series: { 'swarm_manager_tasks_total{state="failed"}': 5x22 3x10 4x6 }
     expect: { swarm-mode-trends/failing: healthy }
+  two tasks fail each minute, and older ones were rejected:
+    parameters: *usual
+    series: { 'swarm_manager_tasks_total{state="failed"}': 3+1x40, 'swarm_manager_tasks_total{state="rejected"}': 3x40 }
+    expect: { swarm-mode-trends/failing: warning }
+    explains: 's1: 20 tasks'
