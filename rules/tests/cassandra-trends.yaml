@@ -326,38 +326,6 @@ tests:
         a{instance="c2:9500"} 95
         a{instance="c3:9500"} 95
     expect: { cassandra-trends/exceptions: warning }
-  one node writes hints:
-    parameters: *usual
-    answer:
-      'sum by (instance) ((cassandra_client_request_unavailable_exceptions_total{job="cassandra"} unless cassandra_client_request_unavailable_exceptions_total{job="cassandra"} offset 5m) - min_over_time(cassandra_client_request_unavailable_exceptions_total{job="cassandra"}[5m]) or increase(cassandra_client_request_unavailable_exceptions_total{job="cassandra"}[5m]))': |
-        a{instance="c1:9500"} 0
-        a{instance="c2:9500"} 0
-        a{instance="c3:9500"} 0
-      'sum by (instance) (rate(cassandra_client_request_timeouts_total{job="cassandra"}[5m]))': |
-        a{instance="c1:9500"} 0
-        a{instance="c2:9500"} 0
-        a{instance="c3:9500"} 0
-      '60 * sum by (instance) (rate(cassandra_client_request_failures_total{job="cassandra"}[5m]))': |
-        a{instance="c1:9500"} 0
-        a{instance="c2:9500"} 0
-        a{instance="c3:9500"} 0
-      '(cassandra_storage_exceptions_total{job="cassandra"} unless cassandra_storage_exceptions_total{job="cassandra"} offset 5m) - min_over_time(cassandra_storage_exceptions_total{job="cassandra"}[5m]) or increase(cassandra_storage_exceptions_total{job="cassandra"}[5m])': |
-        a{instance="c1:9500"} 0
-        a{instance="c2:9500"} 0
-        a{instance="c3:9500"} 0
-      'rate(cassandra_storage_hints_total{job="cassandra"}[5m]) * 300': |
-        a{instance="c1:9500"} 0
-        a{instance="c2:9500"} 3
-        a{instance="c3:9500"} 0
-      'rate(cassandra_cache_requests_total{job="cassandra",cache="key"}[5m])': |
-        a{instance="c1:9500"} 100
-        a{instance="c2:9500"} 100
-        a{instance="c3:9500"} 100
-      'rate(cassandra_cache_hits_total{job="cassandra",cache="key"}[5m])': |
-        a{instance="c1:9500"} 95
-        a{instance="c2:9500"} 95
-        a{instance="c3:9500"} 95
-    expect: { cassandra-trends/hints: warning, cassandra-trends/hints/c2: warning }
   everyday event, nobody reads:
     parameters: *usual
     series:

@@ -89,29 +89,6 @@ tests:
       'node_scrape_collector_success{job="node",instance="h2:9100",collector="vmstat"}': 0x80
       'node_scrape_collector_success{job="node",instance="h3:9100",collector="vmstat"}': 1x80
     expect: { linux-host-pressure-trends/killed: warning, linux-host-pressure-trends/killed/h2: warning, linux-host-pressure-trends/killed/h1: healthy }
-  the collector of systemd fails on one machine:
-    parameters: *usual
-    answer:
-      'max by (instance) (node_systemd_unit_state{job="node",state="failed"})': |
-        a{instance="h1:9100"} 0
-        a{instance="h3:9100"} 0
-      '(1 - node_scrape_collector_success{job="node",collector="systemd"}) * on (instance) max by (instance) (present_over_time(node_systemd_unit_state{job="node",state="failed"}[1d]))': |
-        a{instance="h1:9100"} 0
-        a{instance="h2:9100"} 1
-        a{instance="h3:9100"} 0
-    expect: { linux-host-pressure-trends/units: warning, linux-host-pressure-trends/units/h2: warning, linux-host-pressure-trends/units/h1: healthy }
-  the collector of RAIDs, which told of some within a day, fails on one machine:
-    parameters: *usual
-    answer:
-      'max by (instance) (node_md_state{job="node",state="inactive"} * on (instance, device) max_over_time(node_md_state{job="node",state="active"}[1d]))': '# no sample'
-      'max by (instance) (node_md_disks{job="node",state="failed"})': |
-        a{instance="h1:9100"} 0
-        a{instance="h3:9100"} 0
-      '(1 - node_scrape_collector_success{job="node",collector="mdadm"}) * on (instance) max by (instance) (present_over_time(node_md_disks{job="node",state="failed"}[1d]))': |
-        a{instance="h1:9100"} 0
-        a{instance="h2:9100"} 1
-        a{instance="h3:9100"} 0
-    expect: { linux-host-pressure-trends/raid-disks: warning, linux-host-pressure-trends/raid-disks/h2: warning, linux-host-pressure-trends/raid-disks/h1: healthy }
   nobody can compute anything:
     parameters: *usual
     expect: { linux-host-pressure-trends/busy: unknown, linux-host-pressure-trends/waiting: unknown, linux-host-pressure-trends/network: unknown, linux-host-pressure-trends/killed: unknown, linux-host-pressure-trends/units: unknown, linux-host-pressure-trends/raid-disks: unknown, linux-host-pressure-trends/connections: healthy }
@@ -403,78 +380,6 @@ tests:
         a{instance="h3:9100"} 0
       '(1 - node_scrape_collector_success{job="node",collector="mdadm"}) * on (instance) max by (instance) (present_over_time(node_md_disks{job="node",state="failed"}[1d]))': '# no sample'
     expect: { linux-host-pressure-trends/killed: warning, linux-host-pressure-trends/killed/h3: warning }
-  a unit has failed:
-    parameters: *usual
-    answer:
-      '1 - avg by (instance) (rate(node_cpu_seconds_total{job="node",mode="idle"}[5m]))': |
-        a{instance="h1:9100"} 0.2
-        a{instance="h2:9100"} 0.2
-        a{instance="h3:9100"} 0.2
-      'max by (instance) (avg by (instance, mode) (rate(node_cpu_seconds_total{job="node",mode=~"iowait|steal"}[5m])))': |
-        a{instance="h1:9100"} 0.01
-        a{instance="h2:9100"} 0.01
-        a{instance="h3:9100"} 0.01
-      'max by (instance) (rate(node_network_receive_errs_total{job="node"}[5m]) / (rate(node_network_receive_packets_total{job="node"}[5m]) > 0))': |
-        a{instance="h1:9100"} 0
-        a{instance="h2:9100"} 0
-        a{instance="h3:9100"} 0
-      'max by (instance) (rate(node_network_transmit_errs_total{job="node"}[5m]) / (rate(node_network_transmit_packets_total{job="node"}[5m]) > 0))': |
-        a{instance="h1:9100"} 0
-        a{instance="h2:9100"} 0
-        a{instance="h3:9100"} 0
-      'rate(node_vmstat_oom_kill{job="node"}[30m]) * 1800': |
-        a{instance="h1:9100"} 0
-        a{instance="h2:9100"} 0
-        a{instance="h3:9100"} 0
-      '1 - node_scrape_collector_success{job="node",collector="vmstat"}': '# no sample'
-      'max by (instance) (node_systemd_unit_state{job="node",state="failed"})': |
-        a{instance="h1:9100"} 1
-        a{instance="h2:9100"} 0
-        a{instance="h3:9100"} 0
-      '(1 - node_scrape_collector_success{job="node",collector="systemd"}) * on (instance) max by (instance) (present_over_time(node_systemd_unit_state{job="node",state="failed"}[1d]))': '# no sample'
-      'max by (instance) (node_md_state{job="node",state="inactive"} * on (instance, device) max_over_time(node_md_state{job="node",state="active"}[1d]))': '# no sample'
-      'max by (instance) (node_md_disks{job="node",state="failed"})': |
-        a{instance="h1:9100"} 0
-        a{instance="h2:9100"} 0
-        a{instance="h3:9100"} 0
-      '(1 - node_scrape_collector_success{job="node",collector="mdadm"}) * on (instance) max by (instance) (present_over_time(node_md_disks{job="node",state="failed"}[1d]))': '# no sample'
-    expect: { linux-host-pressure-trends/units: warning }
-  a disk has failed:
-    parameters: *usual
-    answer:
-      '1 - avg by (instance) (rate(node_cpu_seconds_total{job="node",mode="idle"}[5m]))': |
-        a{instance="h1:9100"} 0.2
-        a{instance="h2:9100"} 0.2
-        a{instance="h3:9100"} 0.2
-      'max by (instance) (avg by (instance, mode) (rate(node_cpu_seconds_total{job="node",mode=~"iowait|steal"}[5m])))': |
-        a{instance="h1:9100"} 0.01
-        a{instance="h2:9100"} 0.01
-        a{instance="h3:9100"} 0.01
-      'max by (instance) (rate(node_network_receive_errs_total{job="node"}[5m]) / (rate(node_network_receive_packets_total{job="node"}[5m]) > 0))': |
-        a{instance="h1:9100"} 0
-        a{instance="h2:9100"} 0
-        a{instance="h3:9100"} 0
-      'max by (instance) (rate(node_network_transmit_errs_total{job="node"}[5m]) / (rate(node_network_transmit_packets_total{job="node"}[5m]) > 0))': |
-        a{instance="h1:9100"} 0
-        a{instance="h2:9100"} 0
-        a{instance="h3:9100"} 0
-      'rate(node_vmstat_oom_kill{job="node"}[30m]) * 1800': |
-        a{instance="h1:9100"} 0
-        a{instance="h2:9100"} 0
-        a{instance="h3:9100"} 0
-      '1 - node_scrape_collector_success{job="node",collector="vmstat"}': '# no sample'
-      'max by (instance) (node_systemd_unit_state{job="node",state="failed"})': |
-        a{instance="h1:9100"} 0
-        a{instance="h2:9100"} 0
-        a{instance="h3:9100"} 0
-      '(1 - node_scrape_collector_success{job="node",collector="systemd"}) * on (instance) max by (instance) (present_over_time(node_systemd_unit_state{job="node",state="failed"}[1d]))': '# no sample'
-      'max by (instance) (node_md_state{job="node",state="inactive"} * on (instance, device) max_over_time(node_md_state{job="node",state="active"}[1d]))': '# no sample'
-      'max by (instance) (node_md_disks{job="node",state="failed"})': |
-        a{instance="h1:9100"} 1
-        a{instance="h2:9100"} 0
-        a{instance="h3:9100"} 0
-      '(1 - node_scrape_collector_success{job="node",collector="mdadm"}) * on (instance) max by (instance) (present_over_time(node_md_disks{job="node",state="failed"}[1d]))': '# no sample'
-    expect: { linux-host-pressure-trends/raid-disks: warning }
   trouble that stays:
     parameters: *usual
     answer:

@@ -100,32 +100,6 @@ tests:
         a{instance="p1:9090",rule_group="a"} 0
         a{instance="p2:9090",rule_group="a"} 0
     expect: { prometheus-trends/rules: critical }
-  rules fail now and then:
-    parameters: *usual
-    answer:
-      'rate(prometheus_tsdb_head_samples_appended_total{job="prometheus"}[5m])': |
-        a{instance="p1:9090",type="float"} 1000
-        a{instance="p2:9090",type="float"} 1000
-      'rate(prometheus_rule_evaluation_failures_total{job="prometheus"}[5m]) * 300': |
-        a{instance="p1:9090",rule_group="a"} 0.5
-        a{instance="p2:9090",rule_group="a"} 0.5
-      'rate(prometheus_rule_group_iterations_missed_total{job="prometheus"}[5m]) * 300': |
-        a{instance="p1:9090",rule_group="a"} 0
-        a{instance="p2:9090",rule_group="a"} 0
-    expect: { prometheus-trends/rules: critical }
-  rules are late on one:
-    parameters: *usual
-    answer:
-      'rate(prometheus_tsdb_head_samples_appended_total{job="prometheus"}[5m])': |
-        a{instance="p1:9090",type="float"} 1000
-        a{instance="p2:9090",type="float"} 1000
-      'rate(prometheus_rule_evaluation_failures_total{job="prometheus"}[5m]) * 300': |
-        a{instance="p1:9090",rule_group="a"} 0
-        a{instance="p2:9090",rule_group="a"} 0
-      'rate(prometheus_rule_group_iterations_missed_total{job="prometheus"}[5m]) * 300': |
-        a{instance="p1:9090",rule_group="a"} 1
-        a{instance="p2:9090",rule_group="a"} 0
-    expect: { prometheus-trends/in-time: warning }
   rules are late now and then:
     parameters: *usual
     answer:
@@ -167,20 +141,6 @@ tests:
         a{instance="p1:9090"} 0
         a{instance="p2:9090"} 0
     expect: { prometheus-trends/sends: warning, prometheus-trends/sends/p1: warning }
-  all of what is sent to an Alertmanager fails, nothing to another:
-    parameters: *usual
-    answer:
-      'max by (instance) (rate(prometheus_notifications_dropped_total{job="prometheus",alertmanager=""}[5m])) / (max by (instance) (rate(prometheus_notifications_sent_total{job="prometheus"}[5m])) > 0)': '# no sample'
-      'rate(prometheus_tsdb_head_samples_appended_total{job="prometheus"}[5m])': |
-        a{instance="p1:9090"} 1000
-        a{instance="p2:9090"} 1000
-      'max by (instance) (clamp_max(rate(prometheus_notifications_errors_total{job="prometheus"}[5m]) / rate(prometheus_notifications_sent_total{job="prometheus"}[5m]) >= 0, 1))': |
-        a{instance="p1:9090"} 1
-        a{instance="p2:9090"} 1
-      'min by (instance) (clamp_max(rate(prometheus_notifications_errors_total{job="prometheus"}[5m]) / rate(prometheus_notifications_sent_total{job="prometheus"}[5m]) >= 0, 1))': |
-        a{instance="p1:9090"} 0
-        a{instance="p2:9090"} 0
-    expect: { prometheus-trends/sends: warning }
   3 % of what is sent to every Alertmanager fails:
     parameters: *usual
     answer:

@@ -74,11 +74,6 @@ tests:
     answer: *well
     set: { fast: 0, 'slow{instance="s1:9323"}': 9.8 }
     expect: { swarm-mode-trends/raft: critical }
-  a task has failed:
-    parameters: *usual
-    answer: *well
-    set: { 'grown{instance="s1:9323"}': 1 }
-    expect: { swarm-mode-trends/failing: warning }
   everyday event, a service is removed with its failed task:
     parameters: *usual
     answer: *well

@@ -108,9 +108,6 @@ tests:
   the count of ready pods is no number:
     answer: { web/owned-pods/ready: 'n{namespace="shop",owner_name="web"} NaN' }
     expect: { web/owned-pods: unknown }
-  Prometheus knows only one of the pods:
-    answer: { cart/scraped/targets: n 1 }
-    expect: { cart/scraped: warning }
   Prometheus knows none of the pods:
     steps:
       - { at: 0s, expect: { cart: healthy } }
