@@ -53,7 +53,14 @@ final class PromtoolTests {
       source
           .fetch(asked)
           .answers()
-          .forEach((query, answer) -> expected.add(expectation(query, answer, source)));
+          .forEach(
+              (query, answer) -> {
+                // A rate over fewer than two samples is unknown in a rule test, and empty in
+                // promtool.
+                if (answer.gap() != Answer.Gap.REFILLING) {
+                  expected.add(expectation(query, answer, source));
+                }
+              });
       queries += expected.size();
       groups.add(
           Map.of(
