@@ -118,14 +118,18 @@ public final class ScrapeMemoryCost {
       Snapshot snapshot = source.fetch(queries);
       if (poll > polls - MEASURED) {
         long fetched = processorNanos();
-        Reference.reachabilityFence(SampleText.parse(scrape));
+        var unused = SampleText.parse(scrape);
         nanos[0] += fetched - start;
         nanos[1] += processorNanos() - fetched;
       }
       rating = poll == polls ? cluster.evaluate(snapshot).rating() : rating;
     }
-    long bytes = SnapshotMemory.used() - before;
-    Reference.reachabilityFence(source);
+    long bytes;
+    try {
+      bytes = SnapshotMemory.used() - before;
+    } finally {
+      Reference.reachabilityFence(source);
+    }
     double[] millis = Arrays.stream(nanos).mapToDouble(one -> one / 1e6 / MEASURED).toArray();
     return new Measurement(bytes / 1e6, millis[0], millis[1], rating);
   }
