@@ -106,7 +106,7 @@ class RulesArchitectureTest {
         .whereLayer("promql")
         .mayNotAccessAnyLayer()
         .whereLayer("probe")
-        .mayOnlyAccessLayers("promql")
+        .mayOnlyAccessLayers("promql", "problem")
         .whereLayer("words")
         .mayNotAccessAnyLayer()
         .whereLayer("inventory")

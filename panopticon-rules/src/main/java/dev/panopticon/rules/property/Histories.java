@@ -3,7 +3,7 @@ package dev.panopticon.rules.property;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.SampleText;
-import dev.panopticon.rules.internal.promql.UnreadSeries;
+import dev.panopticon.rules.internal.probe.UnreadSeries;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

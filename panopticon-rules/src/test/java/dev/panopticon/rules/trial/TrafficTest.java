@@ -269,6 +269,7 @@ class TrafficTest {
           many: { traffic: { shop: "50 a second, 9 % fail" }, expect: { shop/errors: critical } }
           slow: { traffic: { shop: "50 a second, 2 s each" }, expect: { shop/latency: critical } }
           down: { set: { up: 0 }, expect: { shop: critical } }
+          gone: { remove: up, expect: { shop/up: critical } }
           quiet: { traffic: { shop: "none, 1 a second earlier" }, expect: { shop: healthy } }
         """;
     String stopped =

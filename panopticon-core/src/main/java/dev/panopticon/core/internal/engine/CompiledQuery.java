@@ -13,16 +13,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A PromQL query that is ready to be evaluated. Immutable.
- *
- * <pre>{@code
- * SeriesStore store = new SeriesStore();
- * store.add(labels, 0, 10);
- * store.add(labels, 60_000, 70);
- * Result result = CompiledQuery.of("rate(requests_total[2m])").evaluate(store, 60_000);
- * }</pre>
- */
+/** A PromQL query that is ready to be evaluated. Immutable. */
 public final class CompiledQuery {
   private final Node.Vector root;
 

@@ -10,13 +10,8 @@ import java.util.function.BooleanSupplier;
  * Remembers the scrapes of a source that has no server, to answer queries with ranges and offsets.
  *
  * <p>It keeps the series that the queries of the last hour select, for as long as they read them.
- * Each answer says how much of its time was observed. Thread-safe.
- *
- * <pre>{@code
- * ScrapeMemory.Poll poll = memory.begin(queries, now);
- * List<Element> samples = scrape(poll::wants);
- * Map<String, Recalled> results = poll.finish(samples, areScraped, isLate);
- * }</pre>
+ * Each answer says how much of its time was observed. A source calls {@link #begin}, scrapes, and
+ * passes the samples to {@link Poll#finish}. Thread-safe.
  */
 public final class ScrapeMemory {
   /** The most samples that are kept. Beyond it, the oldest are dropped. Each takes 16 bytes. */

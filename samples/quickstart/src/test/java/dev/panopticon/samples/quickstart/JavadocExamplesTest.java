@@ -29,6 +29,8 @@ import dev.panopticon.prometheus.scrape.ScrapeJob;
 import dev.panopticon.prometheus.scrape.ScrapeSource;
 import dev.panopticon.rules.Fleet;
 import dev.panopticon.rules.RuleFiles;
+import dev.panopticon.rules.property.Histories;
+import dev.panopticon.rules.property.History;
 import dev.panopticon.rules.property.Incident;
 import dev.panopticon.rules.property.Incidents;
 import dev.panopticon.rules.trial.RuleTests;
@@ -136,6 +138,13 @@ class JavadocExamplesTest {
     default Arbitrary<Incident> steering(Cluster cluster, Snapshot healthy) {
       Incidents all = Incidents.near(cluster, healthy);
       return all.inCheck("web/queue").between(500, 5000).losing(0, 1).arbitrary();
+    }
+
+    default Arbitrary<History> histories(Cluster cluster) {
+      return Histories.of(cluster, Duration.ofMinutes(1), Duration.ofMinutes(30))
+          .counter("uploads_total{instance=\"a\",state=\"stored\"}", 10, 100)
+          .counter("uploads_total{instance=\"a\",state=\"rejected\"}", 0, 1)
+          .arbitrary();
     }
 
     SampleSource sourceOf(String tenant);

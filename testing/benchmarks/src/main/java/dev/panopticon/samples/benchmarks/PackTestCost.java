@@ -3,6 +3,7 @@ package dev.panopticon.samples.benchmarks;
 import dev.panopticon.rules.trial.RuleTest;
 import dev.panopticon.rules.trial.RuleTests;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,10 +37,15 @@ public final class PackTestCost {
       tests.forEach(RuleTest::verifyStrictly);
       return;
     }
+    compare(tests, System.out);
+  }
+
+  private static void compare(List<RuleTest> tests, PrintStream out)
+      throws IOException, InterruptedException {
     Path file = Files.createTempFile("promtool", ".yml");
     try {
       int queries = PromtoolTests.write(tests, file);
-      System.out.printf("%d tests with %d queries%n", tests.size(), queries);
+      out.printf("%d tests with %d queries%n", tests.size(), queries);
       String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
       String classes = System.getProperty("java.class.path");
       for (int round = 0; round < ROUNDS; round++) {
@@ -55,7 +61,7 @@ public final class PackTestCost {
                 PackTestCost.class.getName(),
                 "tests");
         Cost theirs = run("promtool", "test", "rules", file.toString());
-        System.out.printf(
+        out.printf(
             "Panopticon: %s; promtool: %s; %.1f and %.1f times as fast%n",
             ours,
             theirs,

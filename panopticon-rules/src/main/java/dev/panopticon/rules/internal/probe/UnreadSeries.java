@@ -1,4 +1,4 @@
-package dev.panopticon.rules.internal.promql;
+package dev.panopticon.rules.internal.probe;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.internal.promql.Matcher;
