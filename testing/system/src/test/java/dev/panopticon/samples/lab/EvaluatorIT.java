@@ -53,7 +53,7 @@ class EvaluatorIT {
   @Test
   void randomQueries_haveTheSameAnswers(@TempDir Path folder) throws Exception {
     drawSeries();
-    RandomQueries queries = new RandomQueries(random, END);
+    RandomPromql queries = new RandomPromql(random, END);
     List<String> differences = new ArrayList<>();
     int withSeries = 0;
     try (ServerProcess server =
@@ -115,7 +115,7 @@ class EvaluatorIT {
     LabelSet series = LabelSet.of(named);
     SortedMap<Long, Double> samples = new TreeMap<>();
     long shift = random.nextBoolean() ? 0 : 1000L * random.nextInt(15);
-    // The lowest bucket is always there, because RandomQueries avoids fractions below it.
+    // The lowest bucket is always there, because RandomPromql avoids fractions below it.
     boolean hasGaps = !"-1".equals(labels.get("le"));
     double value = 0;
     for (int age = SCRAPES - (hasGaps ? random.nextInt(30) : 0); age >= 0; age--) {
