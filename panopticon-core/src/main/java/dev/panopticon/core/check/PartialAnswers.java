@@ -88,7 +88,7 @@ final class PartialAnswers {
     boolean mayBeAny = missing.contains(Labels.none());
     Set<Object> touched = mayBeAny ? heard.keySet() : touched(samplesByVoter, heard, missing);
     if (touched.isEmpty() && !mayBeAny) {
-      // A computed query may return only what is wrong, and then nobody is seen to be silent.
+      // A computed query may return only what is wrong, so a silent instance goes unnoticed.
       boolean isEmptyResult =
           heard.isEmpty()
               && votes.silent() == 0

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** The functions that change labels. They keep the metric name, unless they are told to set it. */
+/** The functions that change labels. They keep the metric name, unless that is their target. */
 final class LabelFunctions {
   /** Without a limit, nested calls could double the length of a value again and again. */
   static final int MAX_VALUE_LENGTH = 100_000;

@@ -3,7 +3,7 @@ package dev.panopticon.core.internal.engine;
 import dev.panopticon.core.internal.promql.PromqlExpression.Range;
 import org.jspecify.annotations.Nullable;
 
-/** How the series of a store were observed. The defaults are those of Prometheus. */
+/** The times at which a store has observed its series. The defaults are those of Prometheus. */
 interface Observations {
   /** The store has all samples that there ever were. */
   Observations COMPLETE = new Observations() {};

@@ -12,7 +12,7 @@ import java.util.List;
 public record Recalled(
     Result result, Coverage coverage, List<String> warnings, List<LabelSet> missing) {
 
-  /** How much of the time that a query reads was observed, from best to worst. */
+  /** The observed part of the time that a query reads, from best to worst. */
   public enum Coverage {
     /** All of it. */
     WHOLE,

@@ -67,7 +67,7 @@ final class RememberedQuery implements Observations {
     return reads;
   }
 
-  /** Returns how long before its time it begins to read. */
+  /** Returns the age of the oldest sample that it may read, in milliseconds. */
   long reach() {
     return reach;
   }
@@ -164,7 +164,7 @@ final class RememberedQuery implements Observations {
 
   private record Shortfall(Coverage coverage, String reason) {}
 
-  /** Returns what was not observed; empty if everything was. */
+  /** Returns the coverage and the reason if some time was not observed, or else empty. */
   private Optional<Shortfall> shortfall(long horizon) {
     long now = log.last();
     long since = Math.max(Math.max(firstScrape, log.unbrokenSince()), horizon);

@@ -2,7 +2,7 @@ package dev.panopticon.core.internal.engine;
 
 import java.util.List;
 
-/** What the evaluation of a query returns. */
+/** The result of a query: an instant vector, or a refusal with its reason. */
 public sealed interface Result {
 
   /** An instant vector. A scalar is returned as one element without labels. */

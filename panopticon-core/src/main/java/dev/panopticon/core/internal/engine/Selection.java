@@ -23,7 +23,9 @@ import java.util.function.ToLongFunction;
  * @param at the {@code @} modifier, if there is one
  */
 record Selection(PromqlExpression operand, long offset, Optional<Modifier> at) {
-  /** How long a sample counts if no newer one follows. It is the default of Prometheus. */
+  /**
+   * The time for which a sample counts if no newer one follows. It is the default of Prometheus.
+   */
   static final long LOOK_BACK_MILLIS = 300_000;
 
   /** The step of a subquery that names none. It is the default interval of Prometheus's rules. */

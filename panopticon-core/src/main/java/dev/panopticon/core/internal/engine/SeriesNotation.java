@@ -38,7 +38,7 @@ public final class SeriesNotation {
 
   private SeriesNotation() {}
 
-  /** What a series has at one time. */
+  /** One step of a series: a value, a missing sample or a staleness marker. */
   public sealed interface Point {
     /** A sample. */
     record Value(double value) implements Point {}

@@ -19,7 +19,7 @@ public final class SeriesStore {
   private final Map<LabelSet, Series> all = new LinkedHashMap<>();
   private final Map<String, List<Series>> byMetric = new HashMap<>();
 
-  /** What each filter selects, until a series is added or removed. */
+  /** The series that each filter selects, cached until a series is added or removed. */
   private final Map<SeriesFilter, List<Series>> selections = new ConcurrentHashMap<>();
 
   /** No sample is older. Most steps of a subquery over days lie before it in a test. */

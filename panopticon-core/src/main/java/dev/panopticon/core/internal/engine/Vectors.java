@@ -12,7 +12,7 @@ import java.util.function.DoubleUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** What functions and operators share when they compute an instant vector. */
+/** Operations on instant vectors that functions and operators share. */
 final class Vectors {
   private Vectors() {}
 

@@ -27,7 +27,7 @@ public record Matcher(
   static final String NAME = "__name__";
   static final String JOB = "job";
 
-  /** How a matcher compares the value of its label. */
+  /** The comparison between the value of a label and that of the matcher. */
   public enum Operator {
     EQUAL("="),
     NOT_EQUAL("!="),

@@ -102,7 +102,7 @@ record OtherDialect(String text, List<Token> tokens) {
                 && Precedence.of(down.get(2).text()) == Precedence.AND));
   }
 
-  /** Returns what follows the selector of {@code up} that the text begins with, or else nothing. */
+  /** Returns the rest of the query after a leading selector of {@code up}, or an empty query. */
   private OtherDialect afterUp() {
     return new OtherDialect(
         leadingSelector()

@@ -250,7 +250,7 @@ public sealed interface PromqlExpression extends Span {
     }
   }
 
-  /** What may follow a selector or a range. */
+  /** A modifier of a selector or a range, such as {@code offset 5m}. */
   sealed interface Modifier {
     /** An {@code offset}, which is negative if it looks ahead. */
     record Offset(Length length) implements Modifier {}
