@@ -24,6 +24,7 @@ needs:
   exporter: Alertmanager itself, through Prometheus
   versions: 0.16 to 0.34
   metrics: [alertmanager_notifications_failed_total]
+  transient: []
 checks:
   notifications:
     title: Failed notifications

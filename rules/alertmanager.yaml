@@ -29,6 +29,7 @@ init:
 needs:
   exporter: Alertmanager itself
   versions: 0.16 to 0.34
+  transient: []
 jobs: ${alertmanager_job}
 changes:
   version: alertmanager_build_info{job="${alertmanager_job}"}

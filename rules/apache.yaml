@@ -32,6 +32,7 @@ init: { kind: proxy, scales: true }
 needs:
   exporter: apache_exporter, on each server
   versions: 0.12 to 1.1, with Apache 2.4
+  transient: []
 for: 1m                   # ours: longer than a restart
 recover-for: 45s          # ours: a full server answers a scrape now and then
 checks:

@@ -25,6 +25,7 @@ init: { kind: platform }
 needs:
   exporter: the application controllers of Argo CD, through Prometheus
   versions: 2.2 to 3.5
+  transient: []
 checks:
   rollouts:
     title: Rollouts of applications

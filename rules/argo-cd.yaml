@@ -24,6 +24,7 @@ init: { kind: platform }
 needs:
   exporter: the application controllers of Argo CD
   versions: 2.2 to 3.5; before 2.9, applications that are synced by hand count as well
+  transient: [argocd_app_info, argocd_cluster_connection_status]
 jobs: ${argocd_job}
 # The other checks expect nobody: there may be no application yet. Unless Prometheus honours its labels, the
 # namespace of an application is called exported_namespace.

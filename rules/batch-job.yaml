@@ -16,6 +16,7 @@ init: { kind: platform, adds-to: jobs }
 needs:
   exporter: the job itself, through Prometheus
   versions: any
+  transient: []
 checks:
   last-success:
     title: Time since the last success

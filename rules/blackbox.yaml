@@ -46,6 +46,7 @@ init: { kind: probe }
 needs:
   exporter: blackbox_exporter
   versions: 0.17 to 0.28
+  transient: []
 backends:                 # for the service that an address leads to
   by: instance
   checks:

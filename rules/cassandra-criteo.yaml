@@ -38,6 +38,7 @@ init:
 needs:
   exporter: cassandra_exporter (Criteo) with its shipped configuration
   versions: 2.3
+  transient: []
 checks:
   up:
     fault: does not answer scrapes

@@ -31,6 +31,7 @@ init: { kind: platform }
 needs:
   exporter: cassandra-exporter (Instaclustr), through Prometheus
   versions: 0.9.7 to 0.9.14
+  transient: []
 checks:
   unavailable:
     title: Requests without enough replicas

@@ -41,6 +41,7 @@ init:
 needs:
   exporter: cassandra-exporter (Instaclustr)
   versions: 0.9.7 to 0.9.14, with Cassandra up to 4.1
+  transient: []
 checks:
   up:
     fault: does not answer scrapes

@@ -23,6 +23,7 @@ init: { kind: platform }
 needs:
   exporter: the prometheus module of the Ceph manager, through Prometheus
   versions: Pacific (16.2.7) to Tentacle (20.2)
+  transient: []
 checks:
   fresh:
     title: Metrics collection of the manager

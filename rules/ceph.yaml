@@ -42,6 +42,7 @@ needs:
   exporter: the prometheus module of the Ceph manager
   versions: Pacific (16.2.7) to Tentacle (20.2)   # older modules do not expose which alarms are raised
   metrics: [ceph_pg_stale]
+  transient: []
 checks:
   up:
     title: Scrapes

@@ -24,6 +24,11 @@ init: { kind: platform }
 needs:
   exporter: the controller of cert-manager
   versions: 1.10 to 1.21; issuers from 1.20 on
+  transient:
+    - certmanager_certificate_ready_status
+    - certmanager_certificate_expiration_timestamp_seconds
+    - certmanager_issuer_ready_status
+    - certmanager_clusterissuer_ready_status
 jobs: ${cert_manager_job}
 # A cluster may have no certificate yet, so none is expected. Unless Prometheus honours its labels, the
 # namespace of a certificate is called exported_namespace.

@@ -37,6 +37,7 @@ init: { kind: platform }
 needs:
   exporter: the agents of Cilium, with `prometheus.enabled=true` in the Helm chart; `reach` needs their health checking
   versions: 1.15 or newer
+  transient: []
 jobs: ${cilium_job}
 checks:
   up:

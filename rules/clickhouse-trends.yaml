@@ -24,6 +24,7 @@ init: { kind: platform }
 needs:
   exporter: ClickHouse itself, with events and, where it has them, errors, through Prometheus
   versions: 21.8 to 26.3
+  transient: []
 checks:
   rejected:
     title: Refused inserts per minute

@@ -46,6 +46,7 @@ init: { kind: store }
 needs:
   exporter: ClickHouse itself, with metrics and asynchronous_metrics
   versions: 21.8 to 26.3
+  transient: []
 jobs: ${clickhouse_job}
 checks:
   up:

@@ -52,6 +52,7 @@ needs:
   exporter: CloudNativePG itself, with its default monitoring queries
   versions: 1.20 to 1.30
   metrics: [cnpg_pg_settings_setting]
+  transient: []
 jobs: ${cnpg_job}
 checks:
   up:

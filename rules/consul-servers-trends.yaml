@@ -31,6 +31,7 @@ init: { kind: platform }
 needs:
   exporter: telemetry of the Consul agent, through Prometheus
   versions: 1.13 to 1.17
+  transient: [consul_raft_commitTime]
 checks:
   commits:
     title: Time to commit a change

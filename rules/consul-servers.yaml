@@ -33,6 +33,7 @@ init:
 needs:
   exporter: telemetry of the Consul agent with disable_hostname and prometheus_retention_time
   versions: 1.13 to 1.17
+  transient: []
 for: 1m                   # ours: an election and the restart of a server take less, and all checks feel them
 checks:
   up:

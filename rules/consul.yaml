@@ -68,4 +68,5 @@ init:
 needs:
   exporter: consul_exporter
   versions: 0.3.0 or newer
+  transient: []
 links: { wiki: https://developer.hashicorp.com/consul/docs }

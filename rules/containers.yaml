@@ -33,6 +33,7 @@ init: { kind: platform }
 needs:
   exporter: cAdvisor
   versions: 0.30 to 0.60; health checks from 0.55 on (with 0.54, switch `health` off)
+  transient: [container_health_state, container_memory_working_set_bytes]
 jobs: ${container_job}
 # cAdvisor gives its samples a timestamp, so Prometheus shows a container for 5 minutes after its end. Of two with one
 # name, `fold: max` takes the one that runs.

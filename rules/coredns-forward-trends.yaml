@@ -30,6 +30,7 @@ init: { kind: platform }
 needs:
   exporter: CoreDNS itself, through Prometheus
   versions: 1.7 to 1.14
+  transient: []
 # With its version metric, an instance that has forwarded nothing is healthy and not silent.
 checks:
   failures:

@@ -34,6 +34,7 @@ init: { kind: platform }
 needs:
   exporter: CoreDNS itself, through Prometheus
   versions: 1.7 to 1.14; before 1.8.5, a query whose upstream server times out is not counted as SERVFAIL
+  transient: []
 # With its version metric, only instances that are there now count: rates of replaced pods last for minutes.
 checks:
   failures:

@@ -43,6 +43,7 @@ init:
 needs:
   exporter: CoreDNS itself
   versions: 1.7 to 1.14
+  transient: []
 jobs: ${coredns_job}
 changes:
   version: coredns_build_info{job="${coredns_job}"}

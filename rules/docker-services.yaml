@@ -42,6 +42,7 @@ init:
 needs:
   exporter: cAdvisor, through Prometheus
   versions: 0.30 to 0.60; health checks from 0.55 on
+  transient: [container_health_state, container_spec_memory_limit_bytes, container_start_time_seconds, container_last_seen]
 each: workload
 voters: any
 changes:

@@ -27,6 +27,7 @@ init: { kind: platform }
 needs:
   exporter: elasticsearch_exporter, through Prometheus
   versions: 1.1 to 1.11
+  transient: []
 checks:
   breakers:
     title: Tripped circuit breakers

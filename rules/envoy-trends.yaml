@@ -40,6 +40,7 @@ init: { kind: platform }
 needs:
   exporter: Envoy itself, through Prometheus
   versions: 1.20 to 1.36
+  transient: [envoy_cluster_upstream_cx_none_healthy]
 checks:
   up:
     title: Scrapes

@@ -45,6 +45,7 @@ needs:
   exporter: Envoy itself
   versions: 1.20 to 1.36
   metrics: [envoy_server_state]
+  transient: []
 backends:
   found-by: group by (job, instance, envoy_cluster_name) (envoy_cluster_membership_total or envoy_cluster_upstream_rq_xx)
   by: envoy_cluster_name

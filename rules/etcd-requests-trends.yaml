@@ -25,6 +25,7 @@ init: { kind: platform }
 needs:
   exporter: etcd's own /metrics, through Prometheus
   versions: 3.5 to 3.7
+  transient: []
 checks:
   failures:
     title: Failed requests by member

@@ -25,6 +25,7 @@ init: { kind: platform }
 needs:
   exporter: etcd's own /metrics, through Prometheus
   versions: 3.4 to 3.7
+  transient: []
 checks:
   wal-fsync:
     title: Write-ahead log sync time (99th percentile)

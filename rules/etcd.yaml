@@ -42,6 +42,7 @@ init:
 needs:
   exporter: etcd's own /metrics
   versions: 3.4 to 3.7
+  transient: []
 jobs: ${etcd_job}
 changes:
   version: label_replace(etcd_server_version{job="${etcd_job}"}, "version", "$1", "server_version", "(.+)")

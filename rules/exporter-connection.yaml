@@ -12,6 +12,7 @@ init: { kind: platform, adds-to: jobs }
 needs:
   exporter: any exporter
   versions: any
+  transient: []
 voters: { at-least: 1 }
 checks:
   answers:

@@ -25,6 +25,7 @@ init: { kind: platform }
 needs:
   exporter: the Flux Operator or kube-state-metrics with the custom resource state of Flux, through Prometheus
   versions: Flux 2.1 or newer, kube-state-metrics 2.8 or newer
+  transient: []
 checks:
   reconciliations:
     title: Reconciliations of resources

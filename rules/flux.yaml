@@ -29,6 +29,7 @@ init: { kind: platform }
 needs:
   exporter: the Flux Operator or kube-state-metrics with the custom resource state of Flux, and the controllers of Flux
   versions: Flux 2.1 or newer, kube-state-metrics 2.8 or newer
+  transient: []
 checks:
   controllers:
     title: Running controllers

@@ -29,6 +29,7 @@ init: { kind: platform }
 needs:
   exporter: mysqld_exporter with the collector global_status, through Prometheus
   versions: 0.13 to 0.20, with Galera 3 and 4
+  transient: []
 checks:
   paused:
     title: Time paused by flow control

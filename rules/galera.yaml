@@ -52,6 +52,7 @@ needs:
   exporter: mysqld_exporter with the collectors global_status and global_variables
   versions: 0.13 to 0.20, with Galera 3 and 4
   metrics: [mysql_global_variables_read_only]
+  transient: []
 jobs: ${galera_job}
 checks:
   up:

@@ -29,6 +29,7 @@ init: { kind: probe }
 needs:
   exporter: Gatus itself
   versions: 5.16 to 5.36
+  transient: [gatus_results_certificate_expiration_seconds]
 checks:
   up:
     title: Scrapes

@@ -43,6 +43,7 @@ needs:
   exporter: gluster_exporter (ofesseler), with --quota for quotas
   versions: 0.2.7; inodes need a later build of its master branch
   metrics: [gluster_node_inodes_total]
+  transient: []
 checks:
   space:
     title: Free space per brick

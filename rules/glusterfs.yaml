@@ -84,4 +84,5 @@ init:
 needs:
   exporter: samples/gluster-exporter, or gluster_exporter (ofesseler)
   versions: gluster_exporter 0.2.6 or newer
+  transient: []
 links: { wiki: https://docs.gluster.org/ }

@@ -41,6 +41,7 @@ init: { kind: proxy, scales: true }
 needs:
   exporter: HAProxy itself, built with its Prometheus exporter
   versions: 2.4 to 3.4
+  transient: [haproxy_server_status]
 changes:
   version: haproxy_process_build_info{job="${haproxy_job}"}
   restart: haproxy_process_start_time_seconds{job="${haproxy_job}"}

@@ -68,4 +68,5 @@ init: { kind: platform }
 needs:
   exporter: node_exporter and cAdvisor
   versions: "node_exporter 0.16 or newer, or an older one whose memory metrics lack _bytes"
+  transient: []
 links: { wiki: https://github.com/prometheus/node_exporter }

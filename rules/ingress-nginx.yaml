@@ -35,6 +35,7 @@ init: { kind: proxy, scales: true }
 needs:
   exporter: the ingress-nginx controller itself
   versions: 1.2 to 1.15; from 1.12 with --enable-metrics
+  transient: [nginx_ingress_controller_ssl_expire_time_seconds]
 backends:
   found-by: group by (job, instance, namespace, exported_namespace, service, exported_service, ingress) (nginx_ingress_controller_requests)
   by: [namespace, exported_namespace, service, exported_service, ingress]

@@ -47,6 +47,7 @@ init:
 needs:
   exporter: the sidecars, gateways and waypoints, through Prometheus
   versions: 1.12 to 1.30
+  transient: [istio_requests_total]
 each:
   query: istio_requests_total{destination_workload!="",destination_workload!~"${mesh_ignored}"}
   label: destination_workload

@@ -37,6 +37,7 @@ init: { kind: platform }
 needs:
   exporter: istiod and the sidecars, through Prometheus
   versions: 1.12 to 1.30
+  transient: []
 checks:
   up:
     title: Scrapes

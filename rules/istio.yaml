@@ -45,6 +45,7 @@ init: { kind: platform, scales: true }
 needs:
   exporter: istiod itself
   versions: 1.12 to 1.30
+  transient: []
 for: 2m                   # ours: all checks feel a restart of istiod
 checks:
   up:

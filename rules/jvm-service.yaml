@@ -49,6 +49,7 @@ init:
 needs:
   exporter: Micrometer, or the Prometheus Java client
   versions: Micrometer 1.1 to 1.17, client 0.6 to 1.8
+  transient: []
 jobs: ${service_job}
 changes:
   version: '{__name__=~"(.+_)?build_info|target_info",__name__!~".*(exporter|agent|otelcol|alloy)_build_info",job="${service_job}"}'

@@ -32,6 +32,7 @@ init: { kind: platform }
 needs:
   exporter: kafka_exporter, through Prometheus
   versions: 1.3 to 1.9
+  transient: [kafka_consumergroup_lag, kafka_consumergroup_current_offset]
 checks:
   up:
     title: Scrapes

@@ -50,6 +50,7 @@ needs:
   exporter: kafka_exporter
   versions: 1.3 to 1.9
   metrics: [kafka_topic_partition_current_offset]
+  transient: [kafka_topic_partition_leader, kafka_consumergroup_members, kafka_topic_partition_in_sync_replica]
 checks:
   up:
     title: Scrapes

@@ -34,6 +34,7 @@ init:
 needs:
   exporter: jmx_exporter with Strimzi's rules
   versions: Kafka 3.3 to 4.3
+  transient: []
 checks:
   up:
     fault: do not answer scrapes

@@ -47,6 +47,7 @@ init:
 needs:
   exporter: jmx_exporter with Strimzi's rules
   versions: Kafka 2.4 to 4.3
+  transient: []
 checks:
   up:
     fault: does not answer scrapes

@@ -33,6 +33,7 @@ init: { kind: platform, scales: true }
 needs:
   exporter: Keycloak itself with metrics-enabled
   versions: 25 to 26
+  transient: []
 checks:
   up:
     title: Scrapes

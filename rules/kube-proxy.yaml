@@ -32,6 +32,7 @@ init: { kind: platform }
 needs:
   exporter: "Kubernetes itself; kubeadm needs `metricsBindAddress: 0.0.0.0` in the configuration of the proxies"
   versions: 1.17 or newer; `sync` from 1.19 on
+  transient: []
 jobs: ${kubernetes_proxy_job}
 checks:
   up:

@@ -35,6 +35,7 @@ init: { kind: platform }
 needs:
   exporter: Kubernetes itself, with an own or a managed control plane, through Prometheus
   versions: 1.17 to 1.35
+  transient: []
 checks:
   certificates:
     title: Expiring client certificates

@@ -12,6 +12,7 @@ init: { kind: platform, adds-to: jobs }
 needs:
   exporter: kube-state-metrics (scraped with honor_labels), through Prometheus
   versions: kube-state-metrics 2.0 to 2.20
+  transient: [kube_daemonset_status_number_ready]
 jobs: ${daemon_set_job}
 voters: any
 checks:

@@ -38,6 +38,7 @@ init: { kind: platform }
 needs:
   exporter: Kubernetes itself, and kube-state-metrics, through Prometheus
   versions: Kubernetes 1.17, kube-state-metrics 2.0 or newer
+  transient: []
 checks:
   relist:
     title: Container relisting time (99th percentile)

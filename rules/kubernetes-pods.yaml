@@ -17,6 +17,7 @@ init: { kind: platform, adds-to: deployments }
 needs:
   exporter: kube-state-metrics (scraped with honor_labels), through Prometheus
   versions: kube-state-metrics 2.0 to 2.20
+  transient: [kube_deployment_spec_replicas, kube_deployment_status_condition, kube_pod_container_status_waiting_reason]
 jobs: ${deployment_job}
 voters: { at-least: 0 }
 changes:

@@ -15,6 +15,7 @@ init: { kind: platform, adds-to: workloads }
 needs:
   exporter: kube-state-metrics (scraped with honor_labels)
   versions: kube-state-metrics 2.0 to 2.20
+  transient: []
 checks:
   ready-pods:
     title: Ready pods

@@ -20,6 +20,7 @@ init: { kind: platform }
 needs:
   exporter: kube-state-metrics (scraped with honor_labels), through Prometheus
   versions: kube-state-metrics 2.0 to 2.20
+  transient: []
 each:
   query: kube_statefulset_replicas{namespace!~"${kubernetes_ignored}"} > 0
   label: statefulset

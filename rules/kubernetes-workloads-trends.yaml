@@ -52,6 +52,16 @@ init: { kind: platform, disable: daemon-sets, reason: daemon-set-pods rates them
 needs:
   exporter: kube-state-metrics (scraped with honor_labels) and the kubelets, through Prometheus
   versions: kube-state-metrics 2.5 to 2.20 (time zones of cron jobs from 2.15 on, scheduling gates from 2.19), Kubernetes 1.21 or newer
+  transient:
+    - kube_daemonset_status_desired_number_scheduled
+    - kube_pod_container_status_waiting_reason
+    - kube_job_failed
+    - kube_job_status_active
+    - kube_job_status_start_time
+    - kube_cronjob_next_schedule_time
+    - kube_cronjob_spec_suspend
+    - kube_cronjob_status_active
+    - kube_cronjob_status_last_schedule_time
 checks:
   crash-loops:
     title: Crashing pods

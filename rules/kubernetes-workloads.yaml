@@ -65,6 +65,13 @@ needs:
   exporter: kube-state-metrics (scraped with honor_labels) and the kubelets
   versions: kube-state-metrics 2.0 to 2.20, Kubernetes 1.17 or newer
   metrics: [kubelet_volume_stats_used_bytes, kubelet_volume_stats_inodes, kubelet_volume_stats_inodes_used]
+  transient:
+    - kube_deployment_spec_replicas
+    - kube_deployment_status_condition
+    - kube_statefulset_replicas
+    - kube_daemonset_status_desired_number_scheduled
+    - kubelet_volume_stats_available_bytes
+    - kubelet_volume_stats_inodes_free
 jobs: ${kubernetes_state_job}
 # The other checks expect nobody, since a cluster may lack any kind of workload.
 checks:
@@ -194,6 +201,7 @@ checks:
       total: kubelet_volume_stats_capacity_bytes{job="${kubernetes_kubelet_job}"}
       used: kubelet_volume_stats_used_bytes{job="${kubernetes_kubelet_job}"}
       read_only: kube_persistentvolumeclaim_access_mode{job="${kubernetes_state_job}",access_mode="ReadOnlyMany"}
+    listed-by: kube_persistentvolumeclaim_access_mode{job="${kubernetes_state_job}"}
     by: [namespace, persistentvolumeclaim]
     fold: min
     suppress: { PAN-090: every node that mounts a volume reports the same size }
@@ -215,6 +223,7 @@ checks:
       total: kubelet_volume_stats_inodes{job="${kubernetes_kubelet_job}"}
       used: kubelet_volume_stats_inodes_used{job="${kubernetes_kubelet_job}"}
       read_only: kube_persistentvolumeclaim_access_mode{job="${kubernetes_state_job}",access_mode="ReadOnlyMany"}
+    listed-by: kube_persistentvolumeclaim_access_mode{job="${kubernetes_state_job}"}
     by: [namespace, persistentvolumeclaim]
     fold: min
     suppress: { PAN-090: every node that mounts a volume reports the same size }

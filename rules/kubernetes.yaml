@@ -60,6 +60,7 @@ init:
 needs:
   exporter: Kubernetes itself and kube-state-metrics, with an own or a managed control plane
   versions: Kubernetes 1.17 to 1.35, kube-state-metrics 1.9 to 2.20; leases from 2.7 on
+  transient: []
 checks:
   api-servers:
     title: API server scrapes

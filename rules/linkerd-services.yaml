@@ -48,6 +48,7 @@ init:
 needs:
   exporter: the proxies, through Prometheus
   versions: Linkerd 2
+  transient: [outbound_http_route_request_statuses_total, outbound_grpc_route_request_statuses_total, response_total]
 each:
   # Probes and the proxy's own port, 4191, are no calls.
   query: >-

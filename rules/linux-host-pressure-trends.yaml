@@ -36,6 +36,7 @@ init: { kind: platform }
 needs:
   exporter: node_exporter, through Prometheus
   versions: 0.16 to 1.12
+  transient: []
 # With its boot time, a machine that lacks something is healthy and not silent.
 checks:
   busy:

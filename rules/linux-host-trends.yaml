@@ -37,6 +37,7 @@ init: { kind: platform }
 needs:
   exporter: node_exporter, through Prometheus
   versions: 0.16 to 1.12
+  transient: []
 checks:
   load:
     title: 15-minute load per core

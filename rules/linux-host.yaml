@@ -96,6 +96,7 @@ init:
 needs:
   exporter: node_exporter
   versions: 0.16 to 1.12
+  transient: []
 jobs: ${host_job}
 checks:
   up:

@@ -49,6 +49,7 @@ init: { kind: platform }
 needs:
   exporter: Loki's own /metrics, through Prometheus
   versions: 2.9 to 3.7
+  transient: []
 # With `itself`, a Loki without failures or refused lines is healthy and not silent.
 checks:
   writes:

@@ -36,6 +36,7 @@ init: { kind: platform }
 needs:
   exporter: Loki's own /metrics
   versions: 2.9 to 3.7
+  transient: []
 voters: { at-least: loki_instances }          # fleets scale
 for: 2m                   # ours: longer than a restart takes
 checks:

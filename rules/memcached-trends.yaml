@@ -21,6 +21,7 @@ init: { kind: platform }
 needs:
   exporter: memcached_exporter, through Prometheus
   versions: 0.14.1 to 0.16, with Memcached 1.6.13 or newer
+  transient: []
 checks:
   rejected:
     title: Refused clients per minute

@@ -31,6 +31,7 @@ init: { kind: store }
 needs:
   exporter: memcached_exporter
   versions: 0.10 to 0.16, with Memcached 1.4 or newer
+  transient: []
 jobs: ${memcached_job}
 checks:
   up:

@@ -35,6 +35,7 @@ init: { kind: platform }
 needs:
   exporter: Mimir itself, through Prometheus
   versions: 2.0 to 3.0
+  transient: []
 # With `up`, an instance without requests is healthy and not silent.
 checks:
   requests:

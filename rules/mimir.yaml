@@ -38,6 +38,7 @@ init: { kind: platform }
 needs:
   exporter: Mimir itself
   versions: 2.0 to 3.0
+  transient: [cortex_runtime_config_last_reload_successful]
 jobs: ${mimir_job}
 checks:
   up:

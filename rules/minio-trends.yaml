@@ -31,6 +31,7 @@ init: { kind: platform }
 needs:
   exporter: MinIO itself, through Prometheus
   versions: 2024-05-10 to 2025-10
+  transient: []
 for: 6m                   # ours: longer than the range, so that a restart of the key server raises no alarm
 # With the health metric, a cluster without a key server is healthy and not silent. The `and` leaves out nodes that
 # are gone, whose counters stay in the range.

@@ -39,6 +39,7 @@ init:
 needs:
   exporter: MinIO itself
   versions: 2024-01-28 to 2025-10; since 2024-05-10, only minio-trends.yaml sees a lost key server
+  transient: []
 jobs: ${minio_job}
 checks:
   up:

@@ -29,6 +29,7 @@ init: { kind: platform, adds-to: mongodb }
 needs:
   exporter: mongodb_exporter (Percona) with --compatible-mode
   versions: 0.40 to 0.53
+  transient: []
 checks:
   headroom:
     title: Time left to the slowest secondary

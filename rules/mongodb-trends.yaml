@@ -23,6 +23,7 @@ init: { kind: platform }
 needs:
   exporter: mongodb_exporter (Percona) with --collect-all or --collector.diagnosticdata, through Prometheus
   versions: 0.40 to 0.53, with MongoDB 5.0 or newer; 0.43 or newer with MongoDB 8.0
+  transient: []
 checks:
   elections:
     title: Changes of the primary

@@ -43,6 +43,7 @@ init:
 needs:
   exporter: mongodb_exporter (Percona) with --collect-all, or --collector.replicasetstatus and --collector.diagnosticdata
   versions: 0.40 to 0.53; 0.41 or newer with arbiters, 0.43 or newer with MongoDB 8.0
+  transient: [mongodb_rs_members_health, mongodb_rs_members_optimeDate]
 jobs: ${mongodb_job}
 checks:
   up:

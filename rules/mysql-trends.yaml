@@ -36,6 +36,7 @@ needs:
   exporter: mysqld_exporter, through Prometheus
   versions: 0.14 to 0.20
   metrics: [mysql_global_status_questions, mysql_global_status_threads_running, mysql_global_status_innodb_row_lock_waits]
+  transient: []
 checks:
   statements:
     title: Statements that do not finish

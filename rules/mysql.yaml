@@ -56,6 +56,11 @@ needs:
   exporter: mysqld_exporter
   versions: 0.14 to 0.20; 0.16 or newer for replicas of MySQL 8.4
   metrics: [mysql_global_status_innodb_row_lock_current_waits]
+  transient:
+    - mysql_global_status_slaves_connected
+    - mysql_heartbeat_mysql_slave_hosts_info
+    - mysql_slave_status_seconds_behind_master
+    - mysql_slave_status_seconds_behind_source
 jobs: ${mysql_job}
 changes:
   version: mysql_version_info{job="${mysql_job}"}

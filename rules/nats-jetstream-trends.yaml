@@ -32,6 +32,11 @@ init: { kind: platform }
 needs:
   exporter: prometheus-nats-exporter with -jsz=all, through Prometheus
   versions: 0.13 to 0.20
+  transient:
+    - jetstream_consumer_num_pending
+    - jetstream_consumer_delivered_stream_seq
+    - nats_consumer_num_pending
+    - nats_consumer_delivered_stream_seq
 checks:
   up:
     title: Scrapes

@@ -44,6 +44,13 @@ init:
 needs:
   exporter: prometheus-nats-exporter, with -varz and -jsz=all
   versions: 0.13 to 0.20
+  transient:
+    - jetstream_stream_total_messages
+    - jetstream_consumer_num_pending
+    - jetstream_consumer_num_waiting
+    - nats_stream_total_messages
+    - nats_consumer_num_pending
+    - nats_consumer_num_waiting
 jobs: ${nats_jetstream_job}
 voters: nats_jetstream_servers
 for: 1m                   # ours: longer than a restart or an election takes

@@ -24,6 +24,7 @@ init: { kind: platform }
 needs:
   exporter: prometheus-nats-exporter with -varz, through Prometheus
   versions: 0.13 to 0.20
+  transient: []
 checks:
   slow-consumers:
     title: Slow consumers in 5 minutes

@@ -35,6 +35,7 @@ init:
 needs:
   exporter: prometheus-nats-exporter, with -varz and -connz
   versions: 0.13 to 0.20
+  transient: []
 jobs: ${nats_job}
 voters: nats_servers
 for: 1m                   # ours: longer than a restart of a server takes

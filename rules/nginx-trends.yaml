@@ -21,6 +21,7 @@ init: { kind: platform }
 needs:
   exporter: nginx-prometheus-exporter, through Prometheus
   versions: 0.9 to 1.5
+  transient: []
 checks:
   dropped:
     title: Dropped connections

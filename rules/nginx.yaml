@@ -37,6 +37,7 @@ needs:
   exporter: nginx-prometheus-exporter, on each server
   versions: 0.9 to 1.5
   metrics: [nginx_connections_active]
+  transient: []
 for: 1m                   # ours: nginx and its exporter restart within seconds
 checks:
   up:

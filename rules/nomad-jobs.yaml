@@ -29,6 +29,7 @@ init: { kind: platform }
 needs:
   exporter: telemetry of the Nomad agent with prometheus_metrics and disable_hostname
   versions: 1.0 to 2.0
+  transient: [nomad_nomad_job_summary_failed, nomad_nomad_job_summary_starting]
 # With the autopilot metric, a leader without jobs is healthy, and servers without a leader are unknown.
 for: 2m                   # as in the catalogue of awesome-prometheus-alerts; a replacement takes less
 checks:

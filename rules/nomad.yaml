@@ -34,6 +34,7 @@ init:
 needs:
   exporter: telemetry of the Nomad agent with prometheus_metrics and disable_hostname
   versions: 1.0 to 2.0
+  transient: []
 for: 2m                   # ours: a former leader keeps its numbers for a minute, and a new one needs some seconds
 checks:
   up:

@@ -22,6 +22,7 @@ init: { kind: platform }
 needs:
   exporter: the prometheus-exporter plugin of OpenSearch, through Prometheus
   versions: 1.0 to 3.8
+  transient: []
 checks:
   breakers:
     title: Tripped circuit breakers

@@ -51,6 +51,7 @@ init:
 needs:
   exporter: the prometheus-exporter plugin of OpenSearch
   versions: 1.0 to 3.8
+  transient: []
 checks:
   up:
     fault: does not answer scrapes

@@ -30,6 +30,7 @@ init: { kind: platform }
 needs:
   exporter: the collector itself, through Prometheus
   versions: 0.90 to 0.159
+  transient: []
 # Counters end with `_total` where the configuration of the collector says so. With `up`, an instance without data of
 # a kind is healthy and not silent. What is only written to the log does not count as sent.
 checks:

@@ -35,6 +35,7 @@ init: { kind: platform, scales: true }
 needs:
   exporter: the collector itself
   versions: 0.90 to 0.159
+  transient: []
 jobs: ${otel_job}
 checks:
   up:

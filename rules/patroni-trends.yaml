@@ -26,6 +26,7 @@ init: { kind: platform }
 needs:
   exporter: Patroni, through Prometheus
   versions: 2.1.5 to 4.1
+  transient: []
 checks:
   dcs-seen:
     title: Time since the last contact with the configuration store

@@ -48,6 +48,7 @@ init:
 needs:
   exporter: Patroni
   versions: 3.0.4 to 4.1
+  transient: []
 jobs: ${patroni_job}
 checks:
   up:

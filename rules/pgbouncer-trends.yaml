@@ -27,6 +27,7 @@ init: { kind: platform }
 needs:
   exporter: pgbouncer_exporter (prometheus-community), through Prometheus
   versions: 0.12, with PgBouncer 1.8 or newer
+  transient: []
 checks:
   transactions:
     title: Completed transactions

@@ -46,6 +46,7 @@ init:
 needs:
   exporter: pgbouncer_exporter (prometheus-community)
   versions: 0.6 to 0.12, with PgBouncer 1.8 or newer
+  transient: []
 jobs: ${pgbouncer_job}
 checks:
   up:

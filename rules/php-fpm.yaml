@@ -25,6 +25,7 @@ init: { kind: service, scales: true }
 needs:
   exporter: php-fpm_exporter (hipages), on each server
   versions: "2.2"
+  transient: []
 for: 1m                   # ours: longer than a restart
 recover-for: 45s          # ours: a full pool answers a scrape now and then
 checks:

@@ -30,6 +30,7 @@ init: { kind: platform }
 needs:
   exporter: postgres_exporter, through Prometheus
   versions: 0.11 to 0.20
+  transient: []
 checks:
   statements:
     title: Statements that do not finish

@@ -56,6 +56,7 @@ needs:
     postgres_exporter with its default metrics (--no-collector.replication hides the primary, which is unknown)
   versions: 0.14 to 0.20, with PostgreSQL 10 or newer
   metrics: [pg_settings_default_transaction_read_only]
+  transient: [pg_stat_activity_count, pg_stat_activity_max_tx_duration]
 jobs: ${postgres_job}
 changes:
   version: label_replace(pg_static{job="${postgres_job}"}, "version", "$1", "short_version", "(.+)")

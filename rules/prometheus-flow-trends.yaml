@@ -26,6 +26,7 @@ init: { kind: platform }
 needs:
   exporter: Prometheus itself
   versions: 2.28 to 3.14
+  transient: []
 # With the ingested samples, a server without remote write or discovery is healthy and not silent.
 checks:
   remote-write:

@@ -25,6 +25,7 @@ init: { kind: platform }
 needs:
   exporter: Prometheus itself
   versions: 2.0 to 3.14
+  transient: []
 # With the ingested samples, a server without rules is healthy and not silent.
 checks:
   ingesting:

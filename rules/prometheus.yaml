@@ -42,6 +42,7 @@ needs:
   exporter: Prometheus itself
   versions: 2.0 to 3.14
   metrics: [prometheus_notifications_queue_length]
+  transient: []
 jobs: ${prometheus_job}
 changes:
   version: prometheus_build_info{job="${prometheus_job}"}

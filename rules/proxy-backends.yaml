@@ -13,6 +13,7 @@ init: { kind: platform, adds-to: jobs }
 needs:
   exporter: the proxy itself
   versions: any
+  transient: []
 checks:
   backends:
     title: Backends

@@ -13,6 +13,7 @@ init: { kind: platform, adds-to: jobs }
 needs:
   exporter: the job itself, through Prometheus
   versions: any
+  transient: []
 voters: { at-least: pushed_instances }
 checks:
   up:

@@ -12,6 +12,7 @@ init: { kind: platform, adds-to: jobs }
 needs:
   exporter: the Pushgateway, through Prometheus
   versions: any that has push_time_seconds
+  transient: []
 voters: { at-least: 1 }
 checks:
   last-push:

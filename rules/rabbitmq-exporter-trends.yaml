@@ -29,6 +29,7 @@ init: { kind: platform }
 needs:
   exporter: rabbitmq_exporter (kbudde), through Prometheus
   versions: 1.0.0, with RabbitMQ 3 only
+  transient: [rabbitmq_queue_messages_unacknowledged, rabbitmq_queue_messages_ack_total]
 checks:
   up:
     title: Scrapes

@@ -56,6 +56,7 @@ init:
 needs:
   exporter: rabbitmq_exporter (kbudde)
   versions: 1.0.0, with RabbitMQ 3 only
+  transient: [rabbitmq_queue_consumers]
 checks:
   up:
     title: Scrapes

@@ -29,6 +29,7 @@ init: { kind: platform }
 needs:
   exporter: rabbitmq_prometheus, through Prometheus
   versions: 3.8 to 4.3
+  transient: [rabbitmq_queue_messages_unacked, rabbitmq_channel_messages_acked_total]
 checks:
   filling:
     title: Disk space in a day

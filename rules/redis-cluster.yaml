@@ -35,6 +35,7 @@ needs:
   exporter: redis_exporter
   versions: 1.10 to 1.88
   metrics: [redis_memory_used_bytes, redis_memory_max_bytes, redis_loading_dump_file, redis_rdb_last_bgsave_status, redis_aof_last_write_status]
+  transient: [redis_instance_info, redis_master_link_up]
 jobs: ${redis_cluster_job}
 checks:
   up:

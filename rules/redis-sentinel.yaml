@@ -36,6 +36,7 @@ init:
 needs:
   exporter: redis_exporter with --redis.addr=redis://localhost:26379, next to each sentinel
   versions: 1.44 to 1.88
+  transient: []
 jobs: ${sentinel_job}
 checks:
   up:

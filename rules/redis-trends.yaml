@@ -38,6 +38,7 @@ init: { kind: platform }
 needs:
   exporter: redis_exporter, through Prometheus
   versions: 1.0 to 1.88; refused writes need 1.34, with Redis 6.2 or newer
+  transient: [redis_errors_total]
 checks:
   snapshots:
     title: Age of the last snapshot

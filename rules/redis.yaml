@@ -50,6 +50,7 @@ needs:
   exporter: redis_exporter
   versions: 1.10 to 1.88
   metrics: [redis_memory_used_bytes, redis_memory_max_bytes, redis_loading_dump_file, redis_aof_last_write_status]
+  transient: [redis_instance_info]
 jobs: ${redis_job}
 changes:
   version: label_replace(redis_instance_info{job="${redis_job}"}, "version", "$1", "redis_version", "(.+)")

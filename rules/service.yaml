@@ -40,6 +40,7 @@ init:
 needs:
   exporter: the service itself, through Prometheus
   versions: any
+  transient: []
 changes:
   version: '{__name__=~"(.+_)?build_info|target_info",__name__!~".*(exporter|agent|otelcol|alloy)_build_info",job="${service_job}"}'
   restart: process_start_time_seconds{job="${service_job}"}

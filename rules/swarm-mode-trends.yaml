@@ -22,6 +22,7 @@ init: { kind: platform }
 needs:
   exporter: Docker's engine, through Prometheus
   versions: 18.09 to 29
+  transient: []
 checks:
   raft:
     title: Raft transaction time (99th percentile)

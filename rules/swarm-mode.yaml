@@ -33,6 +33,7 @@ init:
 needs:
   exporter: Docker's engine with metrics-addr
   versions: 18.09 to 29
+  transient: []
 for: 1m                   # ours: an election and the restart of an engine take less, and all checks feel them
 checks:
   up:

@@ -26,6 +26,7 @@ init: { kind: platform }
 needs:
   exporter: node_exporter with --collector.systemd, through Prometheus
   versions: 0.16 to 1.12
+  transient: []
 checks:
   newly-failed:
     title: Newly failed units

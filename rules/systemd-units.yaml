@@ -35,6 +35,7 @@ init: { kind: platform, replaces: linux-host-pressure-trends/units }
 needs:
   exporter: node_exporter with --collector.systemd
   versions: 0.16 to 1.12
+  transient: []
 checks:
   needed:
     title: Needed units

@@ -44,6 +44,7 @@ init: { kind: platform }
 needs:
   exporter: Tempo's own /metrics, through Prometheus
   versions: 2.7 to 3.0
+  transient: []
 # Most counters appear with their first event. With `itself`, a Tempo that runs and has none is healthy and not silent.
 checks:
   writes:

@@ -39,6 +39,10 @@ init: { kind: platform }
 needs:
   exporter: Tempo's own /metrics
   versions: 2.7 to 3.0
+  transient:
+    - tempodb_blocklist_tenant_index_age_seconds
+    - tempo_ingest_group_partition_lag_seconds
+    - tempo_runtime_config_last_reload_successful
 voters: { at-least: tempo_instances }         # fleets scale
 for: 2m                   # ours: longer than a restart takes
 jobs: ${tempo_job}

@@ -33,6 +33,7 @@ init: { kind: platform }
 needs:
   exporter: Thanos itself, through Prometheus
   versions: 0.13 to 0.42
+  transient: []
 # With `up`, an instance without requests or uploads is healthy and not silent.
 checks:
   requests:

@@ -34,6 +34,7 @@ init: { kind: platform }
 needs:
   exporter: Thanos itself
   versions: 0.13 to 0.42
+  transient: [thanos_receive_config_last_reload_successful, thanos_rule_config_last_reload_successful]
 jobs: ${thanos_job}
 checks:
   up:

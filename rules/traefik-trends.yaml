@@ -40,6 +40,7 @@ init: { kind: platform }
 needs:
   exporter: Traefik itself, through Prometheus
   versions: 2.5 to 3.7
+  transient: [traefik_entrypoint_requests_total]
 checks:
   up:
     title: Scrapes

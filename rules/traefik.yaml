@@ -42,6 +42,7 @@ init: { kind: proxy, scales: true }
 needs:
   exporter: Traefik itself
   versions: 2.5 to 3.7
+  transient: [traefik_service_server_up, traefik_tls_certs_not_after]
 backends:
   found-by: group by (job, instance, service, exported_service, url) (traefik_service_server_up or traefik_service_requests_total)
   by: [service, exported_service]

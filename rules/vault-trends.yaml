@@ -37,6 +37,7 @@ init: { kind: platform }
 needs:
   exporter: Vault itself, through Prometheus
   versions: 1.13 to 2.0, and OpenBao 2; failed requests need Vault 1.20
+  transient: []
 # With vault_core_unsealed, a node that has logged nothing is healthy and not silent.
 checks:
   audit:

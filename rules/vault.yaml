@@ -41,6 +41,7 @@ init:
 needs:
   exporter: Vault itself with prometheus_retention_time and disable_hostname (standbys also with unauthenticated_metrics_access)
   versions: 1.13 to 2.0, and OpenBao 2
+  transient: []
 for: 1m                   # ours: a failover takes seconds; the catalogue of awesome-prometheus-alerts waits 5 minutes
 checks:
   up:

@@ -54,4 +54,5 @@ init:
 needs:
   exporter: the Weave Net router
   versions: 1.8.0 or newer
+  transient: []
 links: { wiki: https://github.com/weaveworks/weave }

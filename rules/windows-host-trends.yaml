@@ -30,6 +30,7 @@ init: { kind: platform }
 needs:
   exporter: windows_exporter, through Prometheus
   versions: 0.20 to 0.31
+  transient: []
 checks:
   busy:
     title: CPU usage

@@ -66,6 +66,7 @@ needs:
   exporter: windows_exporter
   versions: 0.20 to 0.31
   metrics: [windows_memory_committed_bytes, windows_memory_commit_limit]
+  transient: []
 jobs: ${windows_job}
 checks:
   up:

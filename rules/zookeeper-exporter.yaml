@@ -48,6 +48,7 @@ init:
 needs:
   exporter: zookeeper-exporter (dabealu), with mntr in 4lw.commands.whitelist
   versions: 0.1.5 to 0.1.13
+  transient: []
 checks:
   up:
     title: Scrapes

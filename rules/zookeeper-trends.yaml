@@ -34,6 +34,7 @@ init: { kind: platform }
 needs:
   exporter: ZooKeeper's own metrics provider, through Prometheus
   versions: 3.6 to 3.9
+  transient: []
 # With its znodes, a server that has elected or written nothing is healthy and not silent.
 checks:
   elections:

@@ -47,6 +47,7 @@ init:
 needs:
   exporter: ZooKeeper's own PrometheusMetricsProvider
   versions: 3.6 to 3.9
+  transient: []
 checks:
   up:
     fault: does not answer scrapes

@@ -197,6 +197,13 @@ tests:
       - { at: 1m, set: { 'kubelet_volume_stats_available_bytes{persistentvolumeclaim="data-db-0"}': 0, 'kubelet_volume_stats_inodes_free{persistentvolumeclaim="data-db-0"}': 0 }, expect: { cluster: healthy } }
       - { at: 5m59s, expect: { cluster: healthy } }
       - { at: 6m, expect: { kubernetes-workloads/volumes: critical, kubernetes-workloads/inodes: critical } }
+  a full volume is not measured for a while, and is then deleted:
+    set: { 'kubelet_volume_stats_available_bytes{persistentvolumeclaim="data-db-0"}': 0 }
+    steps:
+      - { at: 1m, expect: { kubernetes-workloads/volumes: critical } }
+      - { at: 2m, remove: 'kubelet_volume_stats_available_bytes{persistentvolumeclaim="data-db-0"}', expect: { kubernetes-workloads/volumes: critical } }
+      - { at: 30m, expect: { kubernetes-workloads/volumes: critical } }
+      - { at: 31m, remove: 'kube_persistentvolumeclaim_access_mode{persistentvolumeclaim="data-db-0"}', expect: { kubernetes-workloads/volumes: healthy } }
   a deployment whose only pod is available, although its condition says otherwise:
     set: { 'kube_deployment_spec_replicas{deployment="web"}': 1, 'kube_deployment_status_replicas_available{deployment="web"}': 1, 'kube_deployment_status_replicas_updated{deployment="web"}': 1, 'kube_deployment_status_condition{deployment="web",condition="Available",status="true"}': 0 }
     expect: { kubernetes-workloads/deployments: healthy }

@@ -443,6 +443,13 @@ tests:
       - { at: 6m, set: { 'node_filesystem_avail_bytes{instance="h1:9100",mountpoint="/data"}': 99 } }
       - { at: 7m59s, expect: { linux-host/space-low: healthy } }
       - { at: 8m, expect: { linux-host/space-low: warning, linux-host/space: healthy } }
+  the exporter of a machine with a nearly full file system is down for a while:
+    parameters: *three
+    set: { 'node_filesystem_avail_bytes{instance="h1:9100",mountpoint="/data"}': 99 }
+    steps:
+      - { at: 1m, expect: { linux-host/space-low: warning } }
+      - { at: 2m, set: { 'up{instance="h1:9100"}': 0 }, remove: 'node_filesystem_avail_bytes{instance="h1:9100"}', expect: { linux-host/space-low: warning } }
+      - { at: 5m, expect: { linux-host/space-low: warning } }
   a lower limit for free space also lowers that for a nearly full file system:
     parameters: { hosts: 3, disk_healthy: 0.03 }
     set: { node_filesystem_avail_bytes: 60 }

@@ -35,7 +35,7 @@ components:
     depends-on: { base: { critical: warning, unknown: warning }, part: soft, store: hard }
     at-most: warning
     enabled: true
-    needs: { exporter: web, versions: 1.2, metrics: [web_queue] }
+    needs: { exporter: web, versions: 1.2, metrics: [web_queue], transient: [web_stuck] }
     voters: { at-least: 4 }
     where: { rack: 7 }
     except: { disk: [sda, sdb] }
@@ -69,6 +69,7 @@ components:
         symptom: true
         idle: all < 0.01
         hover: 6h
+        listed-by: up
         undercount: value == 0
         witness: true
         means: state

@@ -96,7 +96,7 @@ class BrokenMonitoringTest {
           containers | cadvisor | box   | 0 | 0 | CRITICAL
           containers | cadvisor | other | 0 | 1 | CRITICAL
           linux-host | node     | box   | 0 | 1 | UNKNOWN
-          linux-host | node     | box   | 0 | 0 | CRITICAL
+          linux-host | node     | box   | 0 | 0 | UNKNOWN
           linux-host | node     | other | 0 | 1 | CRITICAL
           etcd       | etcd     | box   | 0 | 1 | CRITICAL
           """)

@@ -78,7 +78,10 @@ class MetricTableTest {
             {"weave", "weave-net/up"}
           }) {
         for (int off = 0; off <= nodes; off++) {
-          rows.add(Arguments.of(job[0], job[1], nodes, off, quorum(nodes - off, nodes)));
+          Rating expected = quorum(nodes - off, nodes);
+          // Other targets answer on these machines, so they are not lost.
+          boolean isUnseen = job[1].startsWith("host/") && off == nodes;
+          rows.add(Arguments.of(job[0], job[1], nodes, off, isUnseen ? Rating.UNKNOWN : expected));
         }
       }
     }

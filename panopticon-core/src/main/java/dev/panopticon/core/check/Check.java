@@ -275,6 +275,24 @@ public final class Check {
   }
 
   /**
+   * Returns the names of the queries whose series do not end while their target is scraped.
+   *
+   * @hidden
+   */
+  public Set<String> lastingQueries() {
+    return settings.lastingQueries;
+  }
+
+  /**
+   * Returns the query that lists the voters which exist, whether or not they are measured.
+   *
+   * @hidden
+   */
+  public Optional<Query> listedBy() {
+    return settings.listedBy;
+  }
+
+  /**
    * Returns the series that its queries leave out on purpose.
    *
    * @hidden
@@ -725,6 +743,26 @@ public final class Check {
      */
     public Builder trends(Collection<Query> slowlyChanging) {
       settings.trends = Set.copyOf(slowlyChanging);
+      return this;
+    }
+
+    /**
+     * Names the queries whose series do not end while their target is scraped.
+     *
+     * @hidden
+     */
+    public Builder lastingQueries(Collection<String> names) {
+      settings.lastingQueries = Set.copyOf(names);
+      return this;
+    }
+
+    /**
+     * Sets the query that lists the voters which exist, whether or not they are measured.
+     *
+     * @hidden
+     */
+    public Builder listedBy(Query voters) {
+      settings.listedBy = Optional.of(voters);
       return this;
     }
 

@@ -31,6 +31,8 @@ final class CheckSettings implements Cloneable {
   Optional<Condition> undercount = Optional.empty();
   String unknownBecause = "";
   Set<Query> trends = Set.of();
+  Set<String> lastingQueries = Set.of();
+  Optional<Query> listedBy = Optional.empty();
   Exclusion exclusion = Exclusion.NONE;
   Function<Row, Rating> worstVote = row -> Rating.CRITICAL;
 

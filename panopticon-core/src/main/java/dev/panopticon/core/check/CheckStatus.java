@@ -215,6 +215,49 @@ public final class CheckStatus {
   }
 
   /**
+   * Returns this measured status with the last votes of voters whose samples are lost. It is the
+   * same status if they make no difference.
+   *
+   * @param limit the worst rating that these votes may give
+   * @hidden
+   */
+  public CheckStatus withKeptVotes(Map<String, Rating> last, Rating limit) {
+    List<VoterStatus> all = new ArrayList<>(voters());
+    all.removeIf(one -> last.containsKey(one.voter()));
+    last.forEach((voter, vote) -> all.add(VoterStatus.kept(check, voter, vote)));
+    int expected = Math.max(all.size(), votes.map(Votes::expected).orElse(0));
+    Votes counted = CheckEvaluator.count(all, expected);
+    Rating kept = Rating.best(combination().rate(counted, check.silence()), limit);
+    // The voters of such a check page on their own, so each must stay even if another fails too.
+    boolean isEachCritical = kept == Rating.CRITICAL && combination().equals(Combination.worst());
+    if (!kept.isWorseThan(rating) && !isEachCritical) {
+      return this;
+    }
+    List<VoterStatus> listed = List.copyOf(all);
+    return new CheckStatus(check, kept, Optional.of(counted), () -> listed, notes, revisions)
+        .with(new Revision.Unseen(freshFault(), evidence()));
+  }
+
+  /**
+   * Returns a copy with the same rating that has lost some of its samples.
+   *
+   * @param hosts the hosts that have lost them; none if all have
+   * @hidden
+   */
+  public CheckStatus withVanished(List<String> hosts) {
+    return with(new Revision.Vanished(List.copyOf(hosts)));
+  }
+
+  /**
+   * Returns the hosts that were given to {@link #withVanished}; empty if no sample has vanished.
+   *
+   * @hidden
+   */
+  public Optional<List<String>> vanished() {
+    return last(Revision.Vanished.class).map(Revision.Vanished::hosts);
+  }
+
+  /**
    * Returns whether the measured rating is a warning only because another check counts the
    * instances that are silent in this one.
    *
@@ -252,7 +295,11 @@ public final class CheckStatus {
       return Rating.HEALTHY;
     }
     return Rating.best(
-        now.rating, last(Revision.Kept.class).map(Revision.Kept::bySamples).orElse(now.rating));
+        now.rating,
+        last(Revision.Unseen.class)
+            .map(Revision.Unseen::bySamples)
+            .or(() -> last(Revision.Kept.class).map(Revision.Kept::bySamples))
+            .orElse(now.rating));
   }
 
   /**
@@ -446,7 +493,7 @@ public final class CheckStatus {
    * Returns why this status is not simply the result of the votes, with one line for each stage
    * that revised it. The stages are, in this order: partial answers, maintenance, instances that
    * another check reports as down, failed exporters, backends that their services rate, votes kept
-   * from the previous round, and hold times. The wording may change in any release.
+   * from the previous round, lost samples, and hold times. The wording may change in any release.
    */
   public List<String> revisions() {
     return revisions.stream().map(Revision::reason).toList();
@@ -496,6 +543,10 @@ public final class CheckStatus {
   public Evidence evidence() {
     if (hold().isPresent()) {
       return hold().get().evidence();
+    }
+    Optional<Revision.Unseen> unseen = last(Revision.Unseen.class);
+    if (unseen.isPresent()) {
+      return unseen.get().evidence();
     }
     return votes
         .map(counted -> counted.usable() > 0 ? Evidence.PROVED : Evidence.UNPROVED)

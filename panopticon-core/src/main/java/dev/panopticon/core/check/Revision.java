@@ -63,6 +63,31 @@ sealed interface Revision {
     }
   }
 
+  /**
+   * Some voters keep the votes of their last samples, which have been lost since.
+   *
+   * @param bySamples the rating without them
+   * @param evidence what that rating is based on
+   */
+  record Unseen(Rating bySamples, CheckStatus.Evidence evidence) implements Revision {
+    @Override
+    public String reason() {
+      return "a fault counts until it is measured again";
+    }
+  }
+
+  /**
+   * Samples that the check used to have are missing, which does not change its rating.
+   *
+   * @param hosts the hosts that lack them; none if all do
+   */
+  record Vanished(List<String> hosts) implements Revision {
+    @Override
+    public String reason() {
+      return "some samples that it used to have are missing";
+    }
+  }
+
   /** The measured status is not in effect yet. */
   record Held(CheckStatus measured, CheckStatus.Evidence evidence, String reason)
       implements Revision {}

@@ -156,9 +156,41 @@ public final class VoterStatus {
     if (formula != null && row != null) {
       return Optional.of(formula.describe(rating(), row));
     }
-    return doubt == Doubt.KEPT
-        ? Optional.of("it has been idle since it failed, so nothing shows a recovery")
-        : Optional.empty();
+    if (doubt != Doubt.KEPT) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        row == null
+            ? "it has not been measured since it failed, so nothing shows a recovery"
+            : "it has been idle since it failed, so nothing shows a recovery");
+  }
+
+  /** Returns a voter that is no longer measured, with its last vote. */
+  static VoterStatus kept(Check check, String voter, Rating last) {
+    VoterStatus silent = withoutSample(check, voter);
+    return new VoterStatus(
+        check, silent.hosts, silent.key, Vote.of(last), null, "", silent.samples, Doubt.KEPT);
+  }
+
+  /**
+   * Returns the label {@code instance} of the samples that decided the vote, by the name of their
+   * query. A query without a sample has no entry. Of a request check, only the first query has one.
+   *
+   * @hidden
+   */
+  public Map<String, String> instances() {
+    Map<String, String> instances = new LinkedHashMap<>();
+    if (row == null) {
+      return instances;
+    }
+    List<Question.Input> inputs = check.question().inputs();
+    instances.put(inputs.get(0).name(), row.label("instance"));
+    for (int place = 1; place < inputs.size() && check.requests().isEmpty(); place++) {
+      if (!row.isAbsent(place)) {
+        instances.put(inputs.get(place).name(), row.series(place).value("instance"));
+      }
+    }
+    return instances;
   }
 
   static VoterStatus withoutSample(Check check, String voter) {

@@ -624,9 +624,11 @@ public final class Cluster {
         component.checks().stream()
             .flatMap(
                 check ->
-                    Stream.concat(
-                        ProbeSteps.queries(check).stream(),
-                        check.exclusion().targets().stream().map(Query::of))));
+                    Stream.of(
+                            ProbeSteps.queries(check).stream(),
+                            check.listedBy().stream(),
+                            check.exclusion().targets().stream().map(Query::of))
+                        .flatMap(queries -> queries)));
   }
 
   /**

@@ -135,8 +135,8 @@ public final class ClusterStatus {
   /**
    * Returns a sentence on what counts as healthy only because it was not measured, such as {@code
    * Not measured: the requests of web have no counter.} It names the services whose request checks
-   * find no counter, and the components without any working check. Optional checks, which expect no
-   * voters, are not listed.
+   * find no counter, and the components without any working check. An optional check, which expects
+   * no voters, is only listed if a tracker has seen its samples end.
    *
    * <p>The result is empty if everything is measured. It affects no rating and no alert. The
    * wording may change in any release.

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 /**
  * The rule for any component whose targets cannot be scraped: if nothing else makes it critical,
- * and a proxy, Kubernetes or a service on the same machine shows that it works, it is unknown.
+ * and a proxy, Kubernetes or another target on the same machine shows that it works, it is unknown.
  */
 record FailedScrapes(
     Cluster cluster,
@@ -134,10 +134,7 @@ record FailedScrapes(
                         && !lacksScrapes(one));
   }
 
-  /**
-   * Each unseen machine needs a service that works there, and no other target that is down. If they
-   * are a minority, they do not account for a critical rating.
-   */
+  /** If the unseen machines are a minority, they do not account for a critical rating. */
   private Optional<String> neighbours(Component component) {
     // A component that rates nothing but scrapes takes them for its measurement.
     boolean onlyReports =
@@ -146,6 +143,35 @@ record FailedScrapes(
       return Optional.empty();
     }
     Set<String> unseen = down(component);
+    if (unseen.isEmpty() || unseen.size() < answering(component).size()) {
+      return Optional.empty();
+    }
+    return workingServices(unseen)
+        .or(() -> component.representsMachines() ? otherTargets(unseen) : Optional.empty());
+  }
+
+  /**
+   * Any target that answers on a machine shows that it is not lost. An exporter that cannot reach
+   * its system does not, because it may run elsewhere.
+   */
+  private Optional<String> otherTargets(Set<String> unseen) {
+    Set<String> reached = new HashSet<>();
+    for (Component other : cluster.components()) {
+      Set<String> own = new HashSet<>(answering(other));
+      checksOf(other).stream()
+          .filter(one -> Signs.isLiveness(one.check()) && !one.check().isUp())
+          .flatMap(one -> one.voters().stream())
+          .filter(one -> one.vote() != Vote.HEALTHY)
+          .forEach(one -> own.remove(nodes.get().of(one)));
+      reached.addAll(own);
+    }
+    return reached.containsAll(unseen) && nodes.get().answering().containsAll(unseen)
+        ? Optional.of("other targets on the same machines do")
+        : Optional.empty();
+  }
+
+  /** Containers need more: a service that works on each machine, and no other target down there. */
+  private Optional<String> workingServices(Set<String> unseen) {
     Set<String> working = new HashSet<>();
     for (Component other : cluster.components()) {
       if (!observesMachines(other) && !Collections.disjoint(down(other), unseen)) {
@@ -155,9 +181,7 @@ record FailedScrapes(
         working.addAll(answering(other));
       }
     }
-    return !unseen.isEmpty()
-            && unseen.size() >= answering(component).size()
-            && working.containsAll(unseen)
+    return working.containsAll(unseen)
         ? Optional.of("services on the same machines serve their requests")
         : Optional.empty();
   }

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 /** Finds what counts as healthy only because nothing was measured. */
 final class Unmeasured {
   private static final int MAX_NAMED = 8;
+  private static final int MAX_HOSTS = 3;
 
   private final ClusterStatus status;
 
@@ -114,6 +115,14 @@ final class Unmeasured {
               + Text.plural(off.size(), " is", " are")
               + " switched off for lack of metrics");
     }
+    List<String> vanished = vanished();
+    if (!vanished.isEmpty()) {
+      clauses.add(
+          Text.visible(names(vanished))
+              + Text.plural(
+                  vanished.size(), " has lost samples that it", " have lost samples that they")
+              + " used to have");
+    }
     MissingMetrics missing = new MissingMetrics(status);
     if (!missing.checks().isEmpty()) {
       clauses.add(
@@ -122,6 +131,21 @@ final class Unmeasured {
               + String.join(", ", missing.metrics()));
     }
     return clauses;
+  }
+
+  /** Returns the checks whose samples have ended, each with its hosts if others still have some. */
+  private List<String> vanished() {
+    List<String> paths = new ArrayList<>();
+    for (ComponentStatus component : status.components()) {
+      for (CheckStatus check : component.checks()) {
+        String path = component.component().id() + "/" + check.check().id();
+        check
+            .vanished()
+            .map(hosts -> hosts.isEmpty() ? path : path + " (" + Text.list(hosts, MAX_HOSTS) + ")")
+            .ifPresent(paths::add);
+      }
+    }
+    return paths;
   }
 
   private boolean followsWorkloads() {

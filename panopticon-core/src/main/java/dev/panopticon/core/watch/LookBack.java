@@ -75,10 +75,19 @@ public final class LookBack {
    * Returns the status with the history of its faults and what changed before them, or the same
    * status if it has no faults or their history cannot be read.
    *
-   * @param appliesHoldTimes whether a fault that is younger than its hold time does not count yet
+   * @param appliesHoldTimes whether a fault that is younger than its hold time does not count yet,
+   *     and checks that have lost samples are marked, as in a watch
    * @param isLate returns true when the time for the look back is over
    */
   public static ClusterStatus of(
+      ClusterStatus status, boolean appliesHoldTimes, Past past, BooleanSupplier isLate) {
+    ClusterStatus timed = withStarts(status, appliesHoldTimes, past, isLate);
+    return appliesHoldTimes && !isLate.getAsBoolean()
+        ? PastOrigins.addTo(timed, past::snapshots)
+        : timed;
+  }
+
+  private static ClusterStatus withStarts(
       ClusterStatus status, boolean appliesHoldTimes, Past past, BooleanSupplier isLate) {
     if (checks(status).noneMatch(LookBack::isReplayed)) {
       return status;

@@ -137,6 +137,7 @@ final class Stalls {
         votes,
         memory.failing(),
         memory.interrupted(),
-        memory.streaks());
+        memory.streaks(),
+        memory.origins());
   }
 }

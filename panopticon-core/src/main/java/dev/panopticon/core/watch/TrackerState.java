@@ -161,6 +161,7 @@ public record TrackerState(
    *     wait ends when that has lasted for {@code recover-for}
    * @param streaks for a check without {@code recover-for}, the times at which each failing rating
    *     recently began and ended, in turn. They show whether the check fails most of the time
+   * @param origins the targets whose samples must not be lost unnoticed
    */
   public record CheckMemory(
       Rating measured,
@@ -172,7 +173,34 @@ public record TrackerState(
       Map<String, Rating> votes,
       List<String> failing,
       Map<Rating, Instant> interrupted,
-      Map<Rating, List<Instant>> streaks) {
+      Map<Rating, List<Instant>> streaks,
+      List<SampleOrigin> origins) {
+    /** Creates the record of a check without origins. */
+    public CheckMemory(
+        Rating measured,
+        Evidence evidence,
+        Optional<Known> known,
+        Map<Rating, Instant> standing,
+        Changes changes,
+        List<String> voters,
+        Map<String, Rating> votes,
+        List<String> failing,
+        Map<Rating, Instant> interrupted,
+        Map<Rating, List<Instant>> streaks) {
+      this(
+          measured,
+          evidence,
+          known,
+          standing,
+          changes,
+          voters,
+          votes,
+          failing,
+          interrupted,
+          streaks,
+          List.of());
+    }
+
     /** Creates the record of a check without streaks. */
     public CheckMemory(
         Rating measured,
@@ -226,6 +254,7 @@ public record TrackerState(
      * @param failing the instances that have failed while a worse rating waits
      * @param interrupted for ratings that wait, the time since which the measured one is better
      * @param streaks the times at which each failing rating recently began and ended
+     * @param origins the targets whose samples must not be lost unnoticed
      */
     public CheckMemory {
       Objects.requireNonNull(measured, "measured");
@@ -235,6 +264,7 @@ public record TrackerState(
       voters = List.copyOf(voters);
       votes = Collections.unmodifiableMap(new TreeMap<>(votes));
       failing = List.copyOf(failing);
+      origins = List.copyOf(origins);
       interrupted = Collections.unmodifiableMap(new TreeMap<>(interrupted));
       Map<Rating, List<Instant>> copies = new TreeMap<>(streaks);
       copies.replaceAll((rating, times) -> List.copyOf(times));
@@ -247,6 +277,23 @@ public record TrackerState(
         }
       }
       standing = Collections.unmodifiableMap(ordered);
+    }
+
+    CheckMemory withOrigins(List<SampleOrigin> others) {
+      return others.equals(origins)
+          ? this
+          : new CheckMemory(
+              measured,
+              evidence,
+              known,
+              standing,
+              changes,
+              voters,
+              votes,
+              failing,
+              interrupted,
+              streaks,
+              others);
     }
   }
 
@@ -424,7 +471,9 @@ public record TrackerState(
                     check.voters(),
                     check.votes(),
                     List.of(),
-                    Map.of())));
+                    Map.of(),
+                    Map.of(),
+                    check.origins())));
     return new TrackerState(
         cluster,
         Optional.of(to),

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,9 @@ final class TrackerStep {
   Round evaluate(Snapshot snapshot, Collection<NodeMaintenance> nodes) {
     forget();
     int remarksBefore = remarks.size();
+    ScrapeTargets targets = new ScrapeTargets(cluster, snapshot);
+    BiFunction<Component, CheckStatus, CheckStatus> inEffect =
+        (component, raw) -> hold(component, raw, snapshot, targets);
     ClusterStatus status;
     do {
       remarks.subList(remarksBefore, remarks.size()).clear();
@@ -56,8 +60,8 @@ final class TrackerStep {
       status =
           withFaults(
               nodes.isEmpty()
-                  ? cluster.evaluate(snapshot, this::hold)
-                  : cluster.evaluate(snapshot, nodes).withChecks(this::hold));
+                  ? cluster.evaluate(snapshot, inEffect)
+                  : cluster.evaluate(snapshot, nodes).withChecks(inEffect));
     } while (confirm(status));
     List<Maintenance> windows = new ArrayList<>(before.maintenance());
     for (NodeMaintenance one : nodes) {
@@ -246,14 +250,21 @@ final class TrackerStep {
     return component.checks().stream().map(Check::id).anyMatch(check::equals);
   }
 
-  private CheckStatus hold(Component component, CheckStatus raw) {
+  private CheckStatus hold(
+      Component component, CheckStatus raw, Snapshot snapshot, ScrapeTargets targets) {
     Subject subject = Subject.check(component.id(), raw.check().id());
     CheckMemory memory = before.checks().get(subject);
     Tracked tracked = before.subjects().get(subject);
+    CheckStatus voted =
+        memory == null || tracked == null
+            ? raw
+            : LastVotes.apply(raw, memory, at, new EndedOutage(before, component, raw.check(), at));
+    LostSamples.Result seen =
+        new LostSamples(component, voted, snapshot, targets)
+            .after(origins(memory, raw.check()), rating(tracked));
+    CheckStatus measured = seen.status();
     HoldTimeFilter holding;
     if (memory != null && tracked != null) {
-      CheckStatus measured =
-          LastVotes.apply(raw, memory, at, new EndedOutage(before, component, raw.check(), at));
       Rating inEffect =
           confirmed.contains(subject) ? measured.rating() : tracked.standing().rating();
       Aftermath aftermath = new Aftermath(before, cluster, at);
@@ -274,7 +285,7 @@ final class TrackerStep {
     } else {
       holding = HoldTimeFilter.first(raw, at);
     }
-    checks.put(subject, holding.memory());
+    checks.put(subject, holding.memory().withOrigins(seen.origins()));
     boolean isFlapping = holding.memory().changes().flapping();
     if (isFlapping) {
       flapping.add(subject);
@@ -286,6 +297,15 @@ final class TrackerStep {
       remarks.add(subject + (isFlapping ? " started to flap" : " no longer flaps"));
     }
     return holding.status();
+  }
+
+  /** The origins of other queries or limits say nothing about the present ones. */
+  private static List<SampleOrigin> origins(@Nullable CheckMemory memory, Check check) {
+    return memory == null
+            || memory.origins().isEmpty()
+            || memory.known().filter(known -> !check.isStoredAs(known.rule())).isPresent()
+        ? List.of()
+        : memory.origins();
   }
 
   /**

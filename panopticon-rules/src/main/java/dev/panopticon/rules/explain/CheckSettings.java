@@ -59,7 +59,7 @@ final class CheckSettings {
     if (loaded.isRequestCheck()) {
       counters();
     }
-    keys.add("where", "except", "split-by", "join-on", "fold", "counts-nodes");
+    keys.add("where", "except", "split-by", "join-on", "fold", "counts-nodes", "listed-by");
     time("max-age");
     List.of("absent", "value", "valid", "idle", "healthy", "warning").forEach(this::expression);
     orBuiltIn("else", check.bands().otherwise().word());

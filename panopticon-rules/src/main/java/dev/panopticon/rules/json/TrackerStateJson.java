@@ -5,6 +5,7 @@ import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Acknowledgement;
 import dev.panopticon.core.watch.Maintenance;
+import dev.panopticon.core.watch.SampleOrigin;
 import dev.panopticon.core.watch.Standing;
 import dev.panopticon.core.watch.Subject;
 import dev.panopticon.core.watch.TrackerState;
@@ -152,6 +153,25 @@ public final class TrackerStateJson {
       memory.interrupted().forEach((rating, since) -> instant(rating.word(), since));
       json.writeEndObject();
     }
+    if (!memory.origins().isEmpty()) {
+      json.writeArrayPropertyStart("origins");
+      memory.origins().forEach(this::origin);
+      json.writeEndArray();
+    }
+    json.writeEndObject();
+  }
+
+  private void origin(SampleOrigin origin) {
+    json.writeStartObject();
+    json.writeStringProperty("query", origin.query());
+    json.writeStringProperty("instance", origin.instance());
+    if (!origin.failing().isEmpty()) {
+      json.writeObjectPropertyStart("failing");
+      origin.failing().forEach(this::rating);
+      json.writeEndObject();
+    }
+    origin.missingSince().ifPresent(since -> instant("missingSince", since));
+    origin.downAt().ifPresent(at -> instant("downAt", at));
     json.writeEndObject();
   }
 

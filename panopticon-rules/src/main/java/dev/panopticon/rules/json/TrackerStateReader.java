@@ -8,6 +8,7 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Acknowledgement;
 import dev.panopticon.core.watch.IncidentEvent;
 import dev.panopticon.core.watch.Maintenance;
+import dev.panopticon.core.watch.SampleOrigin;
 import dev.panopticon.core.watch.Standing;
 import dev.panopticon.core.watch.Subject;
 import dev.panopticon.core.watch.TrackerState;
@@ -123,10 +124,8 @@ final class TrackerStateReader {
         "votes",
         "failing",
         "interrupted",
-        "streaks");
-    Map<String, Rating> votes = new LinkedHashMap<>();
-    json.find("votes")
-        .ifPresent(all -> all.fields().forEach((voter, vote) -> votes.put(voter, vote.rating())));
+        "streaks",
+        "origins");
     return new CheckMemory(
         json.get("measured").rating(),
         json.get("evidence").word(Evidence.class),
@@ -134,10 +133,30 @@ final class TrackerStateReader {
         byRating(json.get("standing")),
         new Changes(changes(json.get("changes")), json.get("flapping").isTrue()),
         json.find("voters").map(JsonValue::texts).orElse(List.of()),
-        votes,
+        byVoter(json.find("votes")),
         json.find("failing").map(JsonValue::texts).orElse(List.of()),
         json.find("interrupted").map(this::byRating).orElse(Map.of()),
-        json.find("streaks").map(this::streaks).orElse(Map.of()));
+        json.find("streaks").map(this::streaks).orElse(Map.of()),
+        json.find("origins").stream()
+            .flatMap(all -> all.items().stream())
+            .map(TrackerStateReader::origin)
+            .toList());
+  }
+
+  private static SampleOrigin origin(JsonValue json) {
+    json.withKeys("query", "instance", "failing", "missingSince", "downAt");
+    return new SampleOrigin(
+        json.get("query").text(),
+        json.get("instance").text(),
+        byVoter(json.find("failing")),
+        json.find("missingSince").map(JsonValue::instant),
+        json.find("downAt").map(JsonValue::instant));
+  }
+
+  private static Map<String, Rating> byVoter(Optional<JsonValue> json) {
+    Map<String, Rating> votes = new LinkedHashMap<>();
+    json.ifPresent(all -> all.fields().forEach((voter, vote) -> votes.put(voter, vote.rating())));
+    return votes;
   }
 
   private Map<Rating, List<Instant>> streaks(JsonValue json) {

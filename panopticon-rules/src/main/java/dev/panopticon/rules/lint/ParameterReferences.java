@@ -45,6 +45,7 @@ final class ParameterReferences {
           "steady",
           "failed",
           "targets",
+          "listed-by",
           "retried",
           "unless",
           "where",

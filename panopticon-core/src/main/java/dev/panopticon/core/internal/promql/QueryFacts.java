@@ -47,6 +47,7 @@ public final class QueryFacts {
   private final Duration leastOffset;
   private final boolean isUp;
   private final boolean isTotal;
+  private final boolean isFilter;
   private final @Nullable Excuse excuse;
   private volatile WeakReference<@Nullable ParsedQuery> lastParsed;
   private volatile Object[] derived = {};
@@ -82,6 +83,7 @@ public final class QueryFacts {
       excuse = tokens.excuse().orElse(null);
       isUp = excuse != null;
       isTotal = false; // its sample then counts for no voter, which is safe
+      isFilter = true;
     } else {
       PromqlExpression whole = parsed.root().bare();
       List<Selector> selectors = new ArrayList<>();
@@ -113,6 +115,7 @@ public final class QueryFacts {
       excuse = Excuse.in(parsed).orElse(null);
       isUp = isUp(whole, hasRange);
       isTotal = whole.isTotal();
+      isFilter = form != Form.SELECTOR && Filters.isFilter(whole);
     }
     leadingMetric = shared(leading.flatMap(Selector::name).orElse(""));
     hasLeadingBraces = leading.flatMap(Selector::braces).isPresent();
@@ -344,6 +347,14 @@ public final class QueryFacts {
   /** Returns whether it returns {@linkplain PromqlExpression#isTotal one sample without labels}. */
   public boolean isTotal() {
     return isTotal;
+  }
+
+  /**
+   * Returns whether it can be empty although its series are there, as {@code errors > 0} can. This
+   * is assumed if it is not PromQL.
+   */
+  public boolean isFilter() {
+    return isFilter;
   }
 
   /** Returns a test for the values that it may return although it finds no series. */

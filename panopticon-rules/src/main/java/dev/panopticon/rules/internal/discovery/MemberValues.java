@@ -229,7 +229,9 @@ final class MemberValues {
     Question question =
         new Question(
             inputs, old.value().map(this::measure), old.joinOn(), old.fold(), old.absent());
-    return template.toBuilder()
+    Check.Builder check = template.toBuilder();
+    template.listedBy().ifPresent(query -> check.listedBy(Query.of(text(query.text()))));
+    return check
         .question(question)
         .about(about(template.about()))
         .fault(text(template.fault()))

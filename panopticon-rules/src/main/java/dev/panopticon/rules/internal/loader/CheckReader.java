@@ -98,7 +98,37 @@ final class CheckReader {
     unit.ifPresent(builder::unit);
     atMost.ifPresent(builder::atMost);
     exporter.ifPresent(builder::exporter);
-    return Optional.of(builder.trends(trends(defaults)).build());
+    return Optional.of(builder.trends(trends(defaults)).lastingQueries(lasting(defaults)).build());
+  }
+
+  /** Returns the names of the queries whose series do not end, according to their own file. */
+  private List<String> lasting(Check check) {
+    List<Question.Input> inputs =
+        check.requests().isPresent() ? List.of() : check.question().inputs();
+    return inputs.stream()
+        .filter(
+            input ->
+                written(input)
+                    .filter(text -> isLasting(input, check.question(), PackHeader.at(text.place())))
+                    .isPresent())
+        .map(Question.Input::name)
+        .toList();
+  }
+
+  private static boolean isLasting(Question.Input input, Question question, PackHeader file) {
+    Set<String> mayEnd = file.transientMetrics().orElse(null);
+    if (mayEnd == null) {
+      return false;
+    }
+    List<QueryFacts> queries =
+        input.alternatives().stream().map(one -> QueryFacts.of(one.text())).toList();
+    boolean isExpected =
+        question.absent().isEmpty()
+            || input.alternatives().get(0).equals(question.inputs().get(0).alternatives().get(0))
+            || file.neededMetrics().stream().anyMatch(queries.get(0)::reads);
+    return isExpected
+        && queries.stream()
+            .noneMatch(one -> one.isFilter() || mayEnd.stream().anyMatch(one::reads));
   }
 
   /**
@@ -155,12 +185,14 @@ final class CheckReader {
       CONDITIONS.forEach(key -> fields.scalar(key).ifPresent(context.compiler()::syntax));
     }
     Optional<String> counted = question.flatMap(this::countsNodes);
+    Optional<Query> listedBy = questions.listedBy();
     Consumer<Check.Builder> evidence = evidence(question.map(questions::scope), meaning);
     if (bands.isEmpty()) {
       return Optional.empty();
     }
     Check.Builder check = Check.builder(id, question.get(), voters, bands.get());
     counted.ifPresent(check::countsNodes);
+    listedBy.ifPresent(check::listedBy);
     evidence.accept(check);
     return Optional.of(check);
   }

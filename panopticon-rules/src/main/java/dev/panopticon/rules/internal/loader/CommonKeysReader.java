@@ -45,6 +45,7 @@ record CommonKeysReader(MappingReader fields, Context context) {
     needs.text("exporter");
     needs.text("versions");
     needs.scalars("metrics");
+    needs.scalars("transient");
     Map<String, String> links = new LinkedHashMap<>();
     Mapping named = fields.section("links");
     MappingReader texts = context.reader(named);

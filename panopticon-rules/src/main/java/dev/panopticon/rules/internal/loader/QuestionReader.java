@@ -157,6 +157,12 @@ final class QuestionReader {
     return inputs.size() < queries.entries().size() ? List.of() : inputs;
   }
 
+  /** Returns the query that lists the voters which exist. */
+  Optional<Query> listedBy() {
+    String key = "listed-by";
+    return fields.scalar(key).flatMap(text -> alternatives(text, key).stream().findFirst());
+  }
+
   private List<Query> alternatives(Node node, String name) {
     List<Query> queries = new ArrayList<>();
     List<Node> nodes = node.items();

@@ -108,6 +108,12 @@ final class CheckKeys {
                 + "seconds since a workload was removed, and the check fails while that explains "
                 + "symptoms which began with it. It is only for `each: workload`, and has no conditions. Everything else is a `state`."),
         Key.optional(
+            "listed-by",
+            Notation.PROMQL,
+            "A query with a series for each voter that exists, such as each claim of a volume. In a "
+                + "watch, a failing voter that loses its samples keeps its vote for as long as this "
+                + "query lists it."),
+        Key.optional(
             "hover",
             Notation.DURATION,
             "Makes one warning of a value that hovers around its limit: in a watch, a warning does "

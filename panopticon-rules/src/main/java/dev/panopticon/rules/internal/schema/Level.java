@@ -94,6 +94,7 @@ public enum Level {
           "valid",
           "expect",
           "idle",
+          "listed-by",
           "hover",
           "undercount",
           "witness",

@@ -199,7 +199,11 @@ final class SharedKeys {
         Key.optional(
             "metrics",
             new Many(Notation.TEXT, 0, true),
-            "Metrics that a running system always has. If a check with `absent` is healthy although one of its queries for them has no series, the status lists the metric under \"Not measured\"."));
+            "Metrics that a running system always has. If a check with `absent` is healthy although one of its queries for them has no series, the status lists the metric under \"Not measured\"."),
+        Key.optional(
+            "transient",
+            new Many(Notation.TEXT, 0, true),
+            "At the top of a component file: the metrics whose series exist only during a fault, or may rightly end, as those of a deleted queue do. With this key, even if it is `[]`, any other series that the file's queries lose is no repair. A query for which `absent` stands in may end, unless its metric is in `metrics`."));
   }
 
   static List<Key> ofLadder() {

@@ -5,6 +5,9 @@ import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.problem.Place;
 import dev.panopticon.rules.problem.Source;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32;
 
@@ -14,13 +17,20 @@ import java.util.zip.CRC32;
  *
  * @param id its {@code component}; empty in any other source
  * @param isAdaptable whether its values are defaults that may be adapted to a site
+ * @param neededMetrics the metrics that a running system always has
+ * @param transientMetrics the metrics whose series may rightly end; empty if the file does not say
  */
-public record PackHeader(String id, boolean isAdaptable) {
+public record PackHeader(
+    String id,
+    boolean isAdaptable,
+    Set<String> neededMetrics,
+    Optional<Set<String>> transientMetrics) {
 
   /** The key with which a file declares that its values are defaults. */
   public static final String ADAPTABLE = "adaptable";
 
-  private static final PackHeader NONE = new PackHeader("", /* isAdaptable= */ false);
+  private static final PackHeader NONE =
+      new PackHeader("", /* isAdaptable= */ false, Set.of(), Optional.empty());
   private static final WeakCache<Source, PackHeader> OF_FILES = new WeakCache<>();
 
   /** Returns the header of the file that has a place. */
@@ -44,8 +54,20 @@ public record PackHeader(String id, boolean isAdaptable) {
                   id,
                   file.has(ADAPTABLE)
                       ? file.text(ADAPTABLE).equals("true")
-                      : isOlderThanKey(id, source)));
+                      : isOlderThanKey(id, source),
+                  metrics(file, "metrics").orElse(Set.of()),
+                  metrics(file, "transient")));
     }
+  }
+
+  private static Optional<Set<String>> metrics(Mapping file, String key) {
+    return file.section("needs")
+        .get(key)
+        .map(
+            list ->
+                list.scalars()
+                    .map(name -> name.text().strip())
+                    .collect(Collectors.toUnmodifiableSet()));
   }
 
   /** A pack that was copied from the last release without the key must still be rated alike. */

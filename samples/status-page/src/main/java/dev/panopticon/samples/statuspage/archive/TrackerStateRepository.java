@@ -87,7 +87,8 @@ final class TrackerStateRepository {
                 now.votes(),
                 now.failing(),
                 now.interrupted(),
-                now.streaks()));
+                now.streaks(),
+                now.origins()));
   }
 
   /** Returns the saved state; empty if there is none. */
