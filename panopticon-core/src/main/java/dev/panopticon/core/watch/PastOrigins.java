@@ -44,7 +44,8 @@ final class PastOrigins {
     Set<Query> queries = new LinkedHashSet<>();
     for (ComponentStatus component : status.components()) {
       for (CheckStatus check : component.checks()) {
-        if (check.rating().isHealthy() && now(component.component(), check).mayLackSamples()) {
+        if (check.rating().isHealthy()
+            && vanished(component.component(), check, present).arePossible()) {
           lacking.put(check, component.component());
           queries.addAll(check.check().queries());
         }
@@ -56,20 +57,23 @@ final class PastOrigins {
     Instant end = present.at().minus(STEP);
     List<Snapshot> snapshots =
         ChangeFinder.snapshots(
-            past, queries, present.at().minus(LostSamples.MISSED_FOR), end, STEP);
+            past, queries, present.at().minus(VanishedSamples.MISSED_FOR), end, STEP);
     IdentityHashMap<CheckStatus, CheckStatus> marked = new IdentityHashMap<>();
     lacking.forEach(
         (check, component) -> {
           List<SampleOrigin> origins = origins(component, check.check(), snapshots);
-          marked.put(check, now(component, check).after(origins, Rating.HEALTHY).status());
+          CheckSamples samples = new CheckSamples(component, check.check(), present, targets);
+          marked.put(
+              check, new LostSamples(check, samples).after(origins, Rating.HEALTHY).status());
         });
     return marked.values().stream().anyMatch(one -> one.vanished().isPresent())
         ? status.withChecks((component, check) -> marked.getOrDefault(check, check))
         : status;
   }
 
-  private LostSamples now(Component component, CheckStatus check) {
-    return new LostSamples(component, check, present, targets);
+  private VanishedSamples vanished(Component component, CheckStatus check, Snapshot snapshot) {
+    return new VanishedSamples(
+        check, new CheckSamples(component, check.check(), snapshot, targets));
   }
 
   /** Returns each origin as missing since the last step that had it. */
@@ -77,8 +81,8 @@ final class PastOrigins {
     Map<SampleOrigin, Instant> lastSeen = new HashMap<>();
     for (Snapshot snapshot : past) {
       CheckStatus rated = check.rate(snapshot, status.cluster().hostLabel());
-      new LostSamples(component, rated, snapshot, targets)
-          .watched()
+      vanished(component, rated, snapshot)
+          .present()
           .forEach(origin -> lastSeen.put(origin, snapshot.at()));
     }
     return lastSeen.entrySet().stream()

@@ -260,7 +260,7 @@ final class TrackerStep {
             ? raw
             : LastVotes.apply(raw, memory, at, new EndedOutage(before, component, raw.check(), at));
     LostSamples.Result seen =
-        new LostSamples(component, voted, snapshot, targets)
+        new LostSamples(voted, new CheckSamples(component, raw.check(), snapshot, targets))
             .after(origins(memory, raw.check()), rating(tracked));
     CheckStatus measured = seen.status();
     HoldTimeFilter holding;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
@@ -11,6 +12,7 @@ import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.Maintenance;
 import dev.panopticon.core.watch.Round;
+import dev.panopticon.core.watch.SampleOrigin;
 import dev.panopticon.core.watch.Subject;
 import dev.panopticon.core.watch.TrackerState;
 import dev.panopticon.core.watch.TrackerState.CheckMemory;
@@ -25,6 +27,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -178,6 +181,27 @@ class TrackerStateJsonTest {
       state = script.disturb(state).step(CLUSTER, script.next()).orElseThrow().state();
     }
     return state;
+  }
+
+  @Test
+  void read_originsOfACheck_areWrittenAgain() {
+    String origins =
+        """
+        "origins":[{"query":"lag","instance":"db1:9187","failing":{"db1":"warning"},
+        "missingSince":"2026-01-01T11:30:00Z","downAt":"2026-01-01T11:40:00Z"}],
+        """;
+    TrackerState state =
+        TrackerStateJson.read(STATE.replace("\"changes\"", origins + "\"changes\""));
+
+    assertThat(state.checks().get(Subject.check("db", "lag")).origins())
+        .containsExactly(
+            new SampleOrigin(
+                "lag",
+                "db1:9187",
+                Map.of("db1", Rating.WARNING),
+                Optional.of(Instant.parse("2026-01-01T11:30:00Z")),
+                Optional.of(Instant.parse("2026-01-01T11:40:00Z"))));
+    assertThat(TrackerStateJson.read(TrackerStateJson.print(state))).isEqualTo(state);
   }
 
   @Test
