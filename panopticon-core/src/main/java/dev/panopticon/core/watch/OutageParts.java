@@ -1,5 +1,6 @@
 package dev.panopticon.core.watch;
 
+import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
@@ -16,6 +17,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,12 +45,29 @@ record OutageParts(TrackerState before, ClusterStatus status) {
           outages(component, check)
               .findFirst()
               .ifPresent(outage -> marked.put(check, check.asPartOf(outage.check())));
+        } else if (check.measured().isBlind() && component.component().representsMachines()) {
+          endingOutage(component).ifPresent(outage -> marked.put(check, check.asPartOf(outage)));
         }
       }
     }
     return marked.isEmpty()
         ? status
         : status.withChecks((component, check) -> marked.getOrDefault(check, check));
+  }
+
+  /** When lost machines return, other targets on them can answer before their exporters do. */
+  private Optional<Check> endingOutage(ComponentStatus machines) {
+    return machines.checks().stream()
+        .filter(one -> one.check().isUp() && wasJustCritical(tracked(machines, one)))
+        .map(CheckStatus::check)
+        .findFirst();
+  }
+
+  private boolean wasJustCritical(@Nullable Tracked tracked) {
+    return tracked != null
+        && (tracked.standing().rating() == Rating.CRITICAL
+            || (tracked.before().filter(last -> last.rating() == Rating.CRITICAL).isPresent()
+                && status.at().isBefore(tracked.standing().since().plus(REFILL_TIME))));
   }
 
   /**
