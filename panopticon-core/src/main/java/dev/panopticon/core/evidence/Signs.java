@@ -5,6 +5,7 @@ import dev.panopticon.core.check.Check.ExporterSignal;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.VoterStatus;
+import dev.panopticon.core.internal.lazy.WeakCache;
 import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.rating.Combination;
@@ -20,6 +21,10 @@ import java.util.List;
 public final class Signs {
   /** A dead instance or a release hurts within this time or not at all, unlike a full disk. */
   public static final Duration HARMLESS_AFTER = Duration.ofMinutes(1);
+
+  // Each round asks these many times for each check, and looking up a long query is slow.
+  private static final WeakCache<Check, Boolean> OF_USERS = new WeakCache<>();
+  private static final WeakCache<Check, Boolean> READS_STATE_METRICS = new WeakCache<>();
 
   private Signs() {}
 
@@ -63,7 +68,8 @@ public final class Signs {
 
   /** Returns whether a check needs the list of workloads from kube-state-metrics or cAdvisor. */
   public static boolean readsStateMetrics(Check check) {
-    return reads(check, Conventions.STATE_METRICS) || isOfContainers(check);
+    return READS_STATE_METRICS.get(
+        check, one -> reads(one, Conventions.STATE_METRICS) || isOfContainers(one));
   }
 
   /** Returns whether a check counts the containers of a Docker service. */
@@ -81,7 +87,9 @@ public final class Signs {
    */
   public static boolean isOfUsers(Check check) {
     return check.isSymptom()
-        && Conventions.OPERATOR_METRICS.stream().noneMatch(name -> reads(check, name));
+        && OF_USERS.get(
+            check,
+            one -> Conventions.OPERATOR_METRICS.stream().noneMatch(name -> reads(one, name)));
   }
 
   /** Returns whether a check lets Kubernetes vouch for the pods of its component. */
