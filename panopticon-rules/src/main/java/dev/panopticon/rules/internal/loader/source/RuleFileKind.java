@@ -42,12 +42,20 @@ public enum RuleFileKind {
 
   /** Returns the kind of a file; a mistyped key, or a mistake further down, changes nothing. */
   public static RuleFileKind of(Path file) {
-    if (Files.isRegularFile(file) && ClientFiles.mayBeOne(file.toString(), begin(file))) {
-      return OTHER;
+    if (Files.isRegularFile(file)) {
+      String text = begin(file);
+      if (ClientFiles.mayBeOne(file.toString(), text)) {
+        return OTHER;
+      }
+      // Files of tests are large, so they are not parsed only for their kind.
+      Set<String> keys = lineBegins(text);
+      if (keys.contains(TESTS.id) && of(keys).equals(Optional.of(TESTS))) {
+        return TESTS;
+      }
     }
     return keys(file)
         .map(RuleFileKind::ofKeys)
-        .orElseGet(() -> of(lineBegins(file)).orElse(UNREADABLE));
+        .orElseGet(() -> of(lineBegins(begin(file))).orElse(UNREADABLE));
   }
 
   /** Returns whether a cluster file lacks an id, so that it can only be extended by another. */
@@ -94,8 +102,8 @@ public enum RuleFileKind {
   }
 
   /** Returns the keys at the start of lines; more is not certain in a file with a YAML error. */
-  private static Set<String> lineBegins(Path file) {
-    return KEY.matcher(begin(file)).results().map(key -> key.group(1)).collect(Collectors.toSet());
+  private static Set<String> lineBegins(String text) {
+    return KEY.matcher(text).results().map(key -> key.group(1)).collect(Collectors.toSet());
   }
 
   /** Returns the first MiB of a file, or nothing where it cannot be read. */

@@ -4,6 +4,7 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.incident.Failure;
+import dev.panopticon.core.internal.lazy.Memoized;
 import dev.panopticon.core.internal.promql.Matcher;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.QueryFacts;
@@ -24,8 +25,10 @@ final class FailureSubject {
 
   private final Failure.Place place;
   private final Map<String, String> voter;
-  private final List<Map<String, Selector>> ofCheck;
-  private final List<Map<String, Selector>> ofComponent;
+
+  // Compiling the matchers is costly, and most failures are never compared with an alert.
+  private final Memoized<List<Map<String, Selector>>> ofCheck;
+  private final Memoized<List<Map<String, Selector>>> ofComponent;
 
   /**
    * Creates the subject of a failure.
@@ -36,8 +39,11 @@ final class FailureSubject {
     this.place = place;
     this.voter = voter;
     this.ofCheck =
-        selections(component.checks().stream().filter(check -> check.id().equals(place.check())));
-    this.ofComponent = selections(component.checks().stream());
+        new Memoized<>(
+            () ->
+                selections(
+                    component.checks().stream().filter(check -> check.id().equals(place.check()))));
+    this.ofComponent = new Memoized<>(() -> selections(component.checks().stream()));
   }
 
   /** Returns whether the labels of an alert show that it has the same subject. */
@@ -64,7 +70,7 @@ final class FailureSubject {
     if (voter.containsKey(label)) {
       return isVoter(label, alert) && agrees(object);
     }
-    return ofComponent.stream().anyMatch(one -> names(one, label) && allows(one, object))
+    return ofComponent.get().stream().anyMatch(one -> names(one, label) && allows(one, object))
         || (place.component().equals(alert.value(label)) && agrees(object));
   }
 
@@ -78,7 +84,7 @@ final class FailureSubject {
   private boolean isInstance(String label, Labels alert) {
     if (AlertSubject.INSTANCE_LABELS.stream().noneMatch(voter::containsKey)) {
       return isJob(alert)
-          || ofCheck.stream().anyMatch(one -> names(one, label) && allows(one, alert));
+          || ofCheck.get().stream().anyMatch(one -> names(one, label) && allows(one, alert));
     }
     return !isAboutObjects()
         && agrees(alert)
@@ -90,7 +96,7 @@ final class FailureSubject {
         && !isAboutObjects()
         && agrees(alert)
         && (isVoter("job", alert)
-            || ofCheck.stream().anyMatch(one -> names(one, "job") && allows(one, alert)));
+            || ofCheck.get().stream().anyMatch(one -> names(one, "job") && allows(one, alert)));
   }
 
   /** The job and instance of such a check are those of an exporter, which has not failed. */
@@ -98,12 +104,13 @@ final class FailureSubject {
     return AlertSubject.OBJECT_LABELS.stream()
         .anyMatch(
             label ->
-                voter.containsKey(label) || ofCheck.stream().anyMatch(one -> names(one, label)));
+                voter.containsKey(label)
+                    || ofCheck.get().stream().anyMatch(one -> names(one, label)));
   }
 
   /** Returns whether no label of an alert contradicts the check or its instance. */
   private boolean agrees(Labels alert) {
-    return ofCheck.stream().anyMatch(one -> allows(one, alert))
+    return ofCheck.get().stream().anyMatch(one -> allows(one, alert))
         && voter.keySet().stream()
             .allMatch(label -> value(label, alert).isEmpty() || isVoter(label, alert));
   }
