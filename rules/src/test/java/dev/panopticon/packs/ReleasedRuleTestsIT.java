@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.panopticon.rules.trial.RuleTests;
 import dev.panopticon.rules.trial.TestResult;
+import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +26,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the rule tests of all releases against the packs of today. */
+/**
+ * Runs the rule tests of all releases against the packs of today. A quick run takes the newest
+ * released text of each file, and a sample of the older ones.
+ */
 class ReleasedRuleTestsIT {
   private static final Path RELEASED = Path.of("src/test/resources/released");
   private static final Pattern REFERENCE = Pattern.compile("(?m)^( *(?:rules|given): )\\.\\./");
@@ -46,7 +51,15 @@ class ReleasedRuleTestsIT {
 
   @TestFactory
   Stream<DynamicTest> releasedTests_passOrAreOutdated() throws IOException {
-    return files().entrySet().stream()
+    Map<String, String> files = files();
+    Map<String, String> newest = new HashMap<>();
+    files.keySet().forEach(name -> newest.put(name.split("/", 2)[1], name));
+    return files.entrySet().stream()
+        .filter(
+            file ->
+                IS_RECORDING
+                    || newest.containsValue(file.getKey())
+                    || TestSize.includes(file.getKey(), 8))
         .map(file -> dynamicTest(file.getKey(), () -> run(file.getKey(), file.getValue())));
   }
 

@@ -41,6 +41,16 @@ public enum TestSize {
     return !isQuick() || new SplittableRandom(seed).nextInt(oneIn) == 0;
   }
 
+  /** Skips a row of a parameterized test unless this run {@linkplain #includes includes} it. */
+  public static void skipUnlessIncluded(String row, int oneIn) {
+    Assumptions.assumeTrue(includes(row, oneIn), "not in the sample of this seed");
+  }
+
+  /** Skips a slow test in a quick run. */
+  public static void skipUnlessFull() {
+    Assumptions.assumeFalse(isQuick(), "only runs at the full size");
+  }
+
   /**
    * In a quick run, skips a row of a slow parameterized test unless it is one of the given rows.
    */

@@ -113,13 +113,13 @@ class AnyServiceIT {
         .filter(scene -> scene.name().matches(System.getProperty("scenes", ".*")));
   }
 
-  /** A quick run plays a quarter of the scenes. InitFilesTest pins the files of all of them. */
+  /** A quick run plays an eighth of the scenes. InitFilesTest pins the files of all of them. */
   static Stream<Scene> playedScenes() throws IOException {
     boolean areChosen = System.getProperty("scenes") != null;
     return scenes()
         .filter(
             scene ->
-                areChosen || scene.name().equals("sidecars") || TestSize.includes(scene.name(), 4));
+                areChosen || scene.name().equals("sidecars") || TestSize.includes(scene.name(), 8));
   }
 
   @BeforeAll
@@ -329,6 +329,7 @@ class AnyServiceIT {
   void update_ofAnEditedFile_addsWhatIsNewAndNamesTheRest(
       int step, boolean isCrlf, String stack, @TempDir Path folder)
       throws IOException, DraftException {
+    TestSize.skipUnlessFullOr(stack, "stack: mine");
     String text;
     try (PrometheusSource source = source()) {
       SampleSource before = earlier(source, 900);

@@ -505,6 +505,7 @@ class InitPacksIT {
           """)
   void init_soundSystem_isHealthyAndPassesCheck(String scene, String phrases)
       throws IOException, InterruptedException {
+    TestSize.skipUnlessIncluded(scene, 4);
     assertThat(init(scene)).contains("shop: HEALTHY").contains(phrases.split("; ", -1));
     assertThatTheFileFits(scene);
   }
@@ -620,6 +621,7 @@ class InitPacksIT {
   @Test
   void init_twoHundredServicesWithACacheEach_fitsTheLimitsOfVictoriaMetrics(@TempDir Path data)
       throws IOException, InterruptedException {
+    TestSize.skipUnlessFull();
     int port = ServerProcess.freePort();
     List<String> command =
         List.of(

@@ -12,6 +12,7 @@ import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Backfill;
 import dev.panopticon.testing.Programs;
+import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,7 +92,9 @@ class RightCauseIT {
   }
 
   Stream<Scene> faults() throws IOException {
-    return scenes().stream().filter(scene -> !scene.name().isEmpty());
+    return scenes().stream()
+        .filter(scene -> !scene.name().isEmpty())
+        .filter(scene -> TestSize.includes(scene.toString(), 3));
   }
 
   @BeforeAll

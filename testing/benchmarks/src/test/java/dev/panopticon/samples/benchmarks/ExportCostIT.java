@@ -3,6 +3,7 @@ package dev.panopticon.samples.benchmarks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.testing.Programs;
+import dev.panopticon.testing.TestSize;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -10,6 +11,7 @@ class ExportCostIT {
   /** The benchmark throws where the library, the rules or the reader get another verdict. */
   @Test
   void measure_smallSizes_hasEveryRow() throws Exception {
+    TestSize.skipUnlessFull();
     Programs.require("prometheus");
 
     assertThat(ExportCost.measure(1, List.of(10), List.of(50), 21))

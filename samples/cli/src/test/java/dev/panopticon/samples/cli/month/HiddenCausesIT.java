@@ -52,11 +52,11 @@ class HiddenCausesIT {
     Workload tool = site.deploy("releases", "repo-server", Program.WITHOUT_COUNTER).replicas(1);
 
     Month month = new Month(site);
-    month.event(
+    month.sampledEvent(
         "a service in a namespace without an entrance fails",
         causesAfter(6, "prices"),
         () -> site.fail(prices, 1, 6));
-    month.event(
+    month.sampledEvent(
         "two teams with an entrance each fail together",
         causesAfter(6, "web", "wiki"),
         () -> {
@@ -64,7 +64,7 @@ class HiddenCausesIT {
           site.fail(web, 1, 6);
           wiki.errorShare = 0;
         });
-    month.event(
+    month.sampledEvent(
         "a slow service makes its caller time out",
         causesAfter(6, "stock"),
         () -> {
@@ -72,11 +72,11 @@ class HiddenCausesIT {
           site.slowDown(stock, 6);
           web.errorShare = 0;
         });
-    month.event(
+    month.sampledEvent(
         "its caller is a service like itself, and gives up within its limit",
         causesAfter(4, "stock"),
         () -> whileTimingOut(basket, 0.8, () -> site.slowDown(stock, 4)));
-    month.event(
+    month.sampledEvent(
         "it has been slow for long, and the timeouts begin when it gets slower",
         causesAfter(16, "stock"),
         () -> {
@@ -86,11 +86,11 @@ class HiddenCausesIT {
           whileTimingOut(basket, 2, () -> site.slowDown(stock, 4));
           stock.latencySeconds = usual;
         });
-    month.event(
+    month.sampledEvent(
         "a service that fails at once has not waited for a slow one",
         causesAfter(4, "basket", "stock"),
         () -> whileTimingOut(basket, basket.latencySeconds, () -> site.slowDown(stock, 4)));
-    month.event(
+    month.sampledEvent(
         "a backend outside the cluster fails during another outage",
         after(
             6,
@@ -105,7 +105,7 @@ class HiddenCausesIT {
           site.fail(outside, 1, 4);
           wiki.errorShare = 0;
         });
-    month.event(
+    month.sampledEvent(
         "a backend without metrics loses its pods during another outage",
         causesAfter(7, "docs", "wiki"),
         () -> {
@@ -116,7 +116,7 @@ class HiddenCausesIT {
           docs.isAnsweredByProxy = false;
           wiki.errorShare = 0;
         });
-    month.event(
+    month.sampledEvent(
         "a Service no longer selects its pods",
         causesAfter(6, "stock")
             .and(
@@ -129,19 +129,19 @@ class HiddenCausesIT {
           site.run(6);
           stock.isSelected = true;
         });
-    month.event(
+    month.sampledEvent(
         "a tool without users crashes",
         after(4, "an early page", one -> one.rating() != Rating.CRITICAL)
             .and(causesAfter(7, "repo-server")),
         () -> site.crash(tool, 7));
-    month.event(
+    month.sampledEvent(
         "a service fails some requests for a long time, and then all",
         Expected.growingOutage("wiki", 18),
         () -> {
           site.fail(wiki, 0.2, 14);
           site.fail(wiki, 1, 4);
         });
-    month.event(
+    month.sampledEvent(
         "a quiet service fails for a while, and is repaired",
         causesAfter(10, "admin").and(after(18, "no recovery", one -> one.rating().isHealthy())),
         () -> site.fail(admin, 1, 10));

@@ -8,6 +8,7 @@ import static dev.panopticon.samples.cli.month.Program.WITHOUT_METRICS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.testing.TestSize;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -25,10 +26,10 @@ class InitWorkloadsIT {
   @TempDir private Path folder;
 
   @Test
-  void init_400Services_writesNoMoreLinesThanFor20() throws Exception {
+  void init_manyServices_writesNoMoreLinesThanFor20() throws Exception {
     List<String> few = init(20).lines().toList();
 
-    assertThat(init(400).lines()).hasSizeLessThanOrEqualTo(few.size());
+    assertThat(init(TestSize.isQuick() ? 100 : 400).lines()).hasSizeLessThanOrEqualTo(few.size());
     assertThat(few).hasSizeLessThanOrEqualTo(130);
   }
 

@@ -43,15 +43,16 @@ class MembersAndBlocksIT {
             "ingress-nginx", "ingress-nginx-controller", Program.ingressNginx(List.of(web, wiki)))
         .service("ingress-nginx-controller-metrics");
     Month month = new Month(site);
-    month.event("requests fail", outage("web"), () -> site.fail(web, 0.3, 8));
-    month.event(
+    month.sampledEvent("requests fail", outage("web"), () -> site.fail(web, 0.3, 8));
+    month.sampledEvent(
         "a few requests fail", reported("stock", 8).and(NO_PAGE), () -> site.fail(stock, 0.03, 8));
-    month.event("requests are slow", reported("web", 10), () -> site.slowDown(web, 10));
-    month.event("calls fail", outage("orders"), () -> site.fail(orders, 1, 8));
-    month.event("pods crash", outage("orders"), () -> site.crash(orders, 8));
-    month.event("only the proxy counts failures", outage("wiki"), () -> site.fail(wiki, 0.3, 8));
-    month.event("a store is full", outage("redis"), () -> site.fail(redis, 1, 8));
-    month.event(
+    month.sampledEvent("requests are slow", reported("web", 10), () -> site.slowDown(web, 10));
+    month.sampledEvent("calls fail", outage("orders"), () -> site.fail(orders, 1, 8));
+    month.sampledEvent("pods crash", outage("orders"), () -> site.crash(orders, 8));
+    month.sampledEvent(
+        "only the proxy counts failures", outage("wiki"), () -> site.fail(wiki, 0.3, 8));
+    month.sampledEvent("a store is full", outage("redis"), () -> site.fail(redis, 1, 8));
+    month.sampledEvent(
         "a dead store explains nothing in another stack",
         after(
             8, "other causes", one -> Set.copyOf(one.causes()).equals(Set.of("postgres", "stock"))),

@@ -39,7 +39,7 @@ class ObservedSiteIT {
 
   static Stream<Observation> observations() {
     long first = Long.getLong("seed", 1) * 1_000;
-    int count = Integer.getInteger("observations", TestSize.isQuick() ? 1 : 20);
+    int count = Integer.getInteger("observations", TestSize.isQuick() ? 0 : 20);
     return Stream.concat(
         Stream.of(
             new Observation(

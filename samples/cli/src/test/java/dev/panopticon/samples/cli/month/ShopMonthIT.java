@@ -96,9 +96,9 @@ class ShopMonthIT {
   }
 
   private void everydayEvents(Month month) {
-    month.event("three services are updated", QUIET, () -> update(frontend, cart, orders));
+    month.sampledEvent("three services are updated", QUIET, () -> update(frontend, cart, orders));
     // A page is arguable, since the wiki really is down.
-    month.event(
+    month.sampledEvent(
         "the only pod of a service is recreated in 90 seconds",
         onlyCause("wiki"),
         () -> {
@@ -108,11 +108,12 @@ class ShopMonthIT {
           site.run(3);
           wiki.startSeconds = 30;
         });
-    month.event("a service is scaled up and down", QUIET, () -> site.scale(catalog, 5, 8));
-    month.event("a worker is scaled to zero and back", QUIET, () -> site.scale(mailer, 0, 12));
-    month.event(
+    month.sampledEvent("a service is scaled up and down", QUIET, () -> site.scale(catalog, 5, 8));
+    month.sampledEvent(
+        "a worker is scaled to zero and back", QUIET, () -> site.scale(mailer, 0, 12));
+    month.sampledEvent(
         "so is one whose Service has another name", QUIET, () -> site.scale(thumbnails, 0, 12));
-    month.event(
+    month.sampledEvent(
         "the nodes are replaced one by one",
         NO_PAGE,
         () -> {
@@ -125,8 +126,8 @@ class ShopMonthIT {
           }
           site.cordoned.clear();
         });
-    month.event("one run of a CronJob fails", NO_PAGE, () -> site.failingRunAt = site.now());
-    month.event(
+    month.sampledEvent("one run of a CronJob fails", NO_PAGE, () -> site.failingRunAt = site.now());
+    month.sampledEvent(
         "a preview comes and goes",
         QUIET,
         () -> {
@@ -135,7 +136,7 @@ class ShopMonthIT {
           site.delete(previews);
         });
     // A page is arguable, since nothing says that this namespace is for tests.
-    month.event(
+    month.sampledEvent(
         "a preview has a broken image",
         onlyCause("cart-pr-103"),
         () -> {
@@ -143,28 +144,28 @@ class ShopMonthIT {
           site.crash(broken, 12);
           site.delete(broken);
         });
-    month.event(
+    month.sampledEvent(
         "the monitoring is upgraded", QUIET, () -> update(grafana, operator, site.stateMetrics));
   }
 
   private void outages(Month month) {
     month.event("a new service is deployed", QUIET, () -> loyalty = service("loyalty"));
-    month.event("it fails all requests", outage("loyalty"), () -> site.fail(loyalty, 1, 8));
-    month.event("it crashes", outage("loyalty"), () -> site.crash(loyalty, 8));
-    month.event("an old service fails", outage("payments"), () -> site.fail(payments, 1, 8));
-    month.event("PostgreSQL dies", outage("postgresql"), () -> crashStore(postgres, orders));
+    month.sampledEvent("it fails all requests", outage("loyalty"), () -> site.fail(loyalty, 1, 8));
+    month.sampledEvent("it crashes", outage("loyalty"), () -> site.crash(loyalty, 8));
+    month.sampledEvent("an old service fails", outage("payments"), () -> site.fail(payments, 1, 8));
+    month.sampledEvent("PostgreSQL dies", outage("postgresql"), () -> crashStore(postgres, orders));
   }
 
   private void changedServices(Month month) {
-    month.event("a preview that init saw is deleted", QUIET, () -> site.delete(oldPreview));
-    month.event("a service is retired", QUIET, () -> site.delete(coupons));
+    month.sampledEvent("a preview that init saw is deleted", QUIET, () -> site.delete(oldPreview));
+    month.sampledEvent("a service is retired", QUIET, () -> site.delete(coupons));
     month.event("a service is renamed", QUIET, () -> search = replace(search, service("finder")));
     month.event(
         "a service moves to another namespace",
         QUIET,
         () -> invoices = replace(invoices, site.deploy("billing", "invoices", HTTP)));
-    month.event("the renamed one fails", outage("finder"), () -> site.fail(search, 1, 8));
-    month.event(
+    month.sampledEvent("the renamed one fails", outage("finder"), () -> site.fail(search, 1, 8));
+    month.sampledEvent(
         "the moved one fails", outage("invoices(-billing)?"), () -> site.fail(invoices, 1, 8));
     month.event(
         "Valkey replaces Redis",
@@ -174,8 +175,9 @@ class ShopMonthIT {
               site.deploy("shop", "valkey-primary", REDIS).stateful().service("valkey-metrics");
           replace(redis, valkey);
         });
-    month.event("Valkey dies", outage("valkey"), () -> crashStore(valkey, cart));
-    month.event("an old service fails again", outage("payments"), () -> site.fail(payments, 1, 8));
+    month.sampledEvent("Valkey dies", outage("valkey"), () -> crashStore(valkey, cart));
+    month.sampledEvent(
+        "an old service fails again", outage("payments"), () -> site.fail(payments, 1, 8));
   }
 
   private Workload service(String name) {

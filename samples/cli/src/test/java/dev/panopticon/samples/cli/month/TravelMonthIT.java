@@ -20,6 +20,7 @@ import static dev.panopticon.samples.cli.month.Program.WITHOUT_METRICS;
 import static dev.panopticon.samples.cli.month.Program.counting;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.testing.TestSize;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -256,7 +257,7 @@ class TravelMonthIT {
         "a workload of unknown use crashes",
         reported("reloader", 8).and(USERS_UNAFFECTED),
         () -> site.crash(reloader, 8));
-    month.event(
+    month.sampledEvent(
         "a preview behind the proxy fails, and then its store and itself crash",
         AT_MOST_A_WARNING
             .and(USERS_UNAFFECTED)
@@ -297,10 +298,12 @@ class TravelMonthIT {
           site.scale(notifier, 0, 10);
           site.crash(notifier, 10);
         });
-    month.sampledEvent(
-        "a called service stays deleted for 90 minutes",
-        outage("reviews", 90),
-        () -> deleteByMistake(reviews, 90));
+    if (!TestSize.isQuick()) {
+      month.event(
+          "a called service stays deleted for 90 minutes",
+          outage("reviews", 90),
+          () -> deleteByMistake(reviews, 90));
+    }
   }
 
   private Workload travel(String name, Program program) {

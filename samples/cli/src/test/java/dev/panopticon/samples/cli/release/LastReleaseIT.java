@@ -111,7 +111,7 @@ class LastReleaseIT {
   private Path writeInputs() throws Exception {
     Path inputs = folder.resolve("inputs");
     long seed = Long.getLong("seed", 1) << 32;
-    for (int i = 0; i < (TestSize.isQuick() ? 80 : 300); i++) {
+    for (int i = 0; i < (TestSize.isQuick() ? 40 : 300); i++) {
       traits.put("team-" + i, TeamFiles.write(seed + i, inputs.resolve("team-" + i)));
     }
     for (int i = 0; i < (TestSize.isQuick() ? 4 : 30); i++) {

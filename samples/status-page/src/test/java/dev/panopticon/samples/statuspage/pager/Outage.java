@@ -1,5 +1,6 @@
 package dev.panopticon.samples.statuspage.pager;
 
+import dev.panopticon.testing.TestSize;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 record Outage(Kind kind, int start, int end, int gapStart, int gapEnd, int next) {
   static final int SCRAPE_SECONDS = 15;
   private static final int MINUTE = 60;
+  private static final int LONGEST_MINUTES = TestSize.isQuick() ? 60 : 360;
 
   /** A fault, with the component and the severity that must be reported. */
   enum Kind {
@@ -64,8 +66,8 @@ record Outage(Kind kind, int start, int end, int gapStart, int gapEnd, int next)
   }
 
   /**
-   * Draws two outages of each kind, one of them with a gap. One outage lasts six hours. The
-   * scripted ones follow.
+   * Draws two outages of each kind, one of them with a gap. One outage lasts six hours, or one in a
+   * quick run. The scripted ones follow.
    */
   static List<Outage> draw(Random random) {
     List<Outage> outages = new ArrayList<>();
@@ -77,7 +79,11 @@ record Outage(Kind kind, int start, int end, int gapStart, int gapEnd, int next)
       Collections.shuffle(kinds, random);
       for (Kind kind : kinds) {
         int end =
-            start + MINUTE * (outages.size() == longest ? 360 : oneOf(random, 1, 3, 8, 14, 20, 20));
+            start
+                + MINUTE
+                    * (outages.size() == longest
+                        ? LONGEST_MINUTES
+                        : oneOf(random, 1, 3, 8, 14, 20, 20));
         int gapStart =
             oneOf(random, start - MINUTE, start - MINUTE, start + 4 * MINUTE, end - MINUTE);
         int gapEnd = gapStart + (hasGap ? MINUTE * oneOf(random, 3, 10) : 0);

@@ -71,6 +71,7 @@ class PagerStoriesIT {
   @MethodSource("interruptions")
   void interruptedOutage_pagesOnce(
       String name, List<Outage> outages, List<Plan> plans, @TempDir Path folder) throws Exception {
+    TestSize.skipUnlessIncluded(name, 3);
     RecordedSite site = new RecordedSite(outages, folder);
     Iterator<Plan> next = plans.iterator();
 
