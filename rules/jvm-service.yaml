@@ -1,7 +1,9 @@
 # Any service on the JVM that exposes metrics through Micrometer's Prometheus registry (JVM and file descriptor metrics,
-# as in Spring Boot and Quarkus) or the Prometheus Java client 0.x or 1.x (JvmMetrics, hotspot). Include it once per
-# service: `{ file: jvm-service.yaml, as: shop, with: { service_job: shop, service_instances: 3 } }`. Plain selectors
-# only. The share of requests that fail is in jvm-service-trends.yaml, because it needs several scrapes.
+# as in Spring Boot and Quarkus) or the Prometheus Java client 0.x or 1.x (JvmMetrics, hotspot), the JMX exporter or
+# OpenTelemetry's Java agent. Include it once per service:
+# `{ file: jvm-service.yaml, as: shop, with: { service_job: shop, service_instances: 3 } }`. Plain selectors only. The share
+# of requests that fail is in jvm-service-trends.yaml, and garbage collection without Micrometer in
+# jvm-service-gc-trends.yaml, because these need several scrapes.
 panopticon: 1
 component: jvm-service
 adaptable: true
@@ -47,8 +49,8 @@ init:
   clusters-by: application    # Micrometer's usual tag, for services that share a job
   labels-of: process_uptime_seconds{application!=""}
 needs:
-  exporter: Micrometer, or the Prometheus Java client
-  versions: Micrometer 1.1 to 1.17, client 0.6 to 1.8
+  exporter: Micrometer, the Prometheus Java client, the JMX exporter, or OpenTelemetry's Java agent
+  versions: Micrometer 1.1 to 1.17, client 0.6 to 1.8, agent 2
 jobs: ${service_job}
 changes:
   version: '{__name__=~"(.+_)?build_info|target_info",__name__!~".*(exporter|agent|otelcol|alloy)_build_info",job="${service_job}"}'
@@ -71,14 +73,22 @@ checks:
       used:
         - jvm_memory_used_bytes{job="${service_job}",area="heap"}
         - jvm_memory_bytes_used{job="${service_job}",area="heap"}
+        - jvm_memory_used_bytes{job="${service_job}",jvm_memory_type="heap"}
       most:
         - jvm_memory_max_bytes{job="${service_job}",area="heap"}
         - jvm_memory_bytes_max{job="${service_job}",area="heap"}
+        - jvm_memory_limit_bytes{job="${service_job}",jvm_memory_type="heap"}
       # Each of the two generations of ZGC reports the whole heap as its limit.
-      twice: jvm_memory_max_bytes{job="${service_job}",id="ZGC Young Generation"}
+      twice:
+        - jvm_memory_max_bytes{job="${service_job}",id="ZGC Young Generation"}
+        - jvm_memory_limit_bytes{job="${service_job}",jvm_memory_pool_name="ZGC Young Generation"}
       # So do those of Shenandoah in JDK 25.0.3; some other builds divide the heap. Equal limits count once.
-      young: jvm_memory_max_bytes{job="${service_job}",id="Shenandoah Young Gen"}
-      old: jvm_memory_max_bytes{job="${service_job}",id="Shenandoah Old Gen"}
+      young:
+        - jvm_memory_max_bytes{job="${service_job}",id="Shenandoah Young Gen"}
+        - jvm_memory_limit_bytes{job="${service_job}",jvm_memory_pool_name="Shenandoah Young Gen"}
+      old:
+        - jvm_memory_max_bytes{job="${service_job}",id="Shenandoah Old Gen"}
+        - jvm_memory_limit_bytes{job="${service_job}",jvm_memory_pool_name="Shenandoah Old Gen"}
     join-on: [instance]
     fold: sum             # over the pools; those without a limit of their own report -1
     absent: 0
@@ -173,7 +183,7 @@ checks:
         - jvm_gc_overhead{job="${service_job}"}
         - jvm_gc_overhead_percent{job="${service_job}"}
     join-on: [instance]
-    absent: 0             # the Prometheus Java client does not tell it
+    absent: 0             # only Micrometer tells it
     value: share
     valid: running == 1
     healthy: share < 0.1  # ours

@@ -220,7 +220,7 @@ components:
     extends: [prometheus.yaml, prometheus-trends.yaml, prometheus-flow-trends.yaml]
     bind: { host: host, alertmanager: alertmanager }
   shop:
-    extends: [jvm-service.yaml, jvm-service-trends.yaml]
+    extends: [jvm-service.yaml, jvm-service-trends.yaml, jvm-service-gc-trends.yaml]
     with: { service_job: shop, service_instances: 3, service_needed: 2 }
     bind: { database: patroni, cache: redis }
   keycloak:

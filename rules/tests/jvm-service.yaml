@@ -155,6 +155,40 @@ tests:
       'jvm_memory_used_bytes{job="shop",instance="s1:8080",area="heap",id="Shenandoah Old Gen"}': 241998144
       'jvm_memory_used_bytes{job="shop",instance="s1:8080",area="heap",id="Shenandoah Young Gen"}': 141832
     expect: { jvm-service/heap: warning }
+  under OpenTelemetry, the heap has room:
+    parameters: *usual
+    remove: '{instance="s1:8080",id=~".+"}'
+    add:
+      'jvm_memory_used_bytes{job="shop",instance="s1:8080",jvm_memory_type="heap",jvm_memory_pool_name="G1 Eden Space"}': 200
+      'jvm_memory_used_bytes{job="shop",instance="s1:8080",jvm_memory_type="heap",jvm_memory_pool_name="G1 Old Gen"}': 700
+      'jvm_memory_limit_bytes{job="shop",instance="s1:8080",jvm_memory_type="heap",jvm_memory_pool_name="G1 Old Gen"}': 1000
+    expect: { jvm-service/heap/s1: healthy }
+  under OpenTelemetry, the heap is full:
+    parameters: *usual
+    remove: '{instance="s1:8080",id=~".+"}'
+    add:
+      'jvm_memory_used_bytes{job="shop",instance="s1:8080",jvm_memory_type="heap",jvm_memory_pool_name="G1 Eden Space"}': 201
+      'jvm_memory_used_bytes{job="shop",instance="s1:8080",jvm_memory_type="heap",jvm_memory_pool_name="G1 Old Gen"}': 700
+      'jvm_memory_limit_bytes{job="shop",instance="s1:8080",jvm_memory_type="heap",jvm_memory_pool_name="G1 Old Gen"}': 1000
+    expect: { jvm-service/heap/s1: warning }
+  under OpenTelemetry, the heap of generational ZGC is full:
+    parameters: *usual
+    remove: '{instance="s1:8080",id=~".+"}'
+    add:
+      'jvm_memory_used_bytes{job="shop",instance="s1:8080",jvm_memory_type="heap",jvm_memory_pool_name="ZGC Young Generation"}': 50
+      'jvm_memory_limit_bytes{job="shop",instance="s1:8080",jvm_memory_type="heap",jvm_memory_pool_name="ZGC Young Generation"}': 1000
+      'jvm_memory_used_bytes{job="shop",instance="s1:8080",jvm_memory_type="heap",jvm_memory_pool_name="ZGC Old Generation"}': 900
+      'jvm_memory_limit_bytes{job="shop",instance="s1:8080",jvm_memory_type="heap",jvm_memory_pool_name="ZGC Old Generation"}': 1000
+    expect: { jvm-service/heap/s1: warning }
+  under OpenTelemetry, the heap of generational Shenandoah is full:
+    parameters: *usual
+    remove: '{instance="s1:8080",id=~".+"}'
+    add:
+      'jvm_memory_used_bytes{job="shop",instance="s1:8080",jvm_memory_type="heap",jvm_memory_pool_name="Shenandoah Young Gen"}': 50
+      'jvm_memory_limit_bytes{job="shop",instance="s1:8080",jvm_memory_type="heap",jvm_memory_pool_name="Shenandoah Young Gen"}': 1000
+      'jvm_memory_used_bytes{job="shop",instance="s1:8080",jvm_memory_type="heap",jvm_memory_pool_name="Shenandoah Old Gen"}': 900
+      'jvm_memory_limit_bytes{job="shop",instance="s1:8080",jvm_memory_type="heap",jvm_memory_pool_name="Shenandoah Old Gen"}': 1000
+    expect: { jvm-service/heap/s1: warning }
   generational Shenandoah has room:
     parameters: *usual
     remove: '{instance="s1:8080",id=~"G1.*"}'

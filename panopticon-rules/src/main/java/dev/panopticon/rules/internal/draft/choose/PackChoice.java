@@ -106,9 +106,9 @@ final class PackChoice {
       List<Pack> chosen = new ArrayList<>();
       for (List<Pack> group : candidates) {
         if (rating.filter(group::contains).isPresent()) {
-          chosen.addAll(0, group);
+          chosen.addAll(0, usable(group, job));
         } else if (group.stream().anyMatch(pack -> site.matches().isKnown(job, pack))) {
-          group.stream()
+          usable(group, job).stream()
               .filter(pack -> rating.isEmpty() || pack.hints().requests().isEmpty())
               .forEach(chosen::add);
         }
@@ -118,6 +118,17 @@ final class PackChoice {
         add(Ids.of(job.name()), chosen, List.of(job));
       }
     }
+  }
+
+  /** An addition needs its metrics, unless they appear with the first request. */
+  private List<Pack> usable(List<Pack> group, Job job) {
+    return group.stream()
+        .filter(
+            pack ->
+                !pack.isAddition()
+                    || !pack.hints().requests().isEmpty()
+                    || site.matches().isKnown(job, pack))
+        .toList();
   }
 
   /**

@@ -251,9 +251,16 @@ final class UnseenMetrics {
       }
     }
     return answers.isEmpty()
-        ? component.checks().stream().noneMatch(check -> check.check().isUp())
+        ? component.checks().stream()
+                .filter(check -> check.check().isUp())
+                .allMatch(UnseenMetrics::seesPushes)
             && !component.checks().stream().allMatch(UnseenMetrics::isSilent)
         : !answers.containsValue(false);
+  }
+
+  /** For a job that pushes, other series stand in for {@code up}. */
+  private static boolean seesPushes(CheckStatus up) {
+    return up.rating().isHealthy() && !up.voters().isEmpty();
   }
 
   /** Returns the ids of the components that keep all their checks because an answer is missing. */
