@@ -1,5 +1,5 @@
-# Each router connects to every other. It also keeps trying each address that it was given, which may be its own or that
-# of a retired host. So failed attempts are no fault, and `nodes` must be raised when a router is added.
+# Each router connects to every other. It also tries each address that it was given. An attempt on its own address stays
+# `failed` and is never repeated, so one failed attempt is no fault. `nodes` must be raised when a router is added.
 panopticon: 1
 component: weave-net
 adaptable: true
@@ -38,14 +38,13 @@ checks:
       && connecting >= 0 && failed >= 0 && pending >= 0 && retrying >= 0
     # A router does not count itself: it expects nodes - 1, or quorum(nodes) - 1 for a majority.
     # A pending connection has reached a router, but gets no heartbeat from it.
-    healthy: established >= nodes - 1 && pending == 0
-    # Warning while the missing ones are still connecting, or few enough to be tolerated.
+    healthy: established >= nodes - 1 && connecting + pending + retrying == 0 && failed <= 1
+    # Warning while it tries further addresses, or the missing ones are still connecting or few enough to be tolerated.
     warning: >-
       established >= quorum(nodes) - 1
       && established + connecting >= nodes - 1 - lost_peers_tolerated
       && pending <= lost_peers_tolerated
     expect: established <= nodes - 1
-    suppress: { PAN-087: failed attempts are no fault; overrides may still rate them }
     combine: worst
 for: 1m                   # ours: a router restarts and reconnects within that
 init:

@@ -54,9 +54,15 @@ tests:
   everyday event, each router was launched with its own address too:
     set: { 'weave_connections{state="failed"}': 1 }
     expect: { cluster: healthy }
-  everyday event, the routers keep trying the addresses of retired hosts:
-    set: { 'weave_connections{state="retrying"}': 1, 'weave_connections{state="connecting"}': 1 }
-    expect: { cluster: healthy }
+  one connection more is being made:
+    set: { 'weave_connections{instance="node1:6782",state="connecting"}': 1 }
+    expect: { weave-net/connections: warning, weave-net/connections/node1: warning }
+  a router keeps trying an address beside all others:
+    set: { 'weave_connections{instance="node1:6782",state="retrying"}': 1 }
+    expect: { weave-net/connections: warning, weave-net/connections/node1: warning }
+  a router fails to reach itself and another address:
+    set: { 'weave_connections{instance="node1:6782",state="failed"}': 2 }
+    expect: { weave-net/connections: warning, weave-net/connections/node1: warning }
   a router that has its own address reconnects to another:
     set:
       'weave_connections{instance="node1:6782",state="established"}': 1

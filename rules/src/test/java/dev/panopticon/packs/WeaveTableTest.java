@@ -22,10 +22,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 class WeaveTableTest {
 
   /** The row in words of its own: what one router's counts deserve. */
-  private static Rating expected(int nodes, int established, int connecting, int pending) {
+  private static Rating expected(
+      int nodes, int established, int connecting, String state, int lost) {
+    int pending = state.equals("pending") ? lost : 0;
     int peers = nodes - 1;
     int least = nodes / 2;
-    if (established >= peers && pending == 0) {
+    if (established >= peers && connecting == 0 && lost <= (state.equals("failed") ? 1 : 0)) {
       return Rating.HEALTHY;
     }
     boolean covered = established + connecting >= peers;
@@ -37,7 +39,7 @@ class WeaveTableTest {
     for (int nodes : new int[] {1, 2, 3, 4, 5, 7}) {
       for (int established = 0; established <= nodes; established++) {
         for (int connecting = 0; connecting <= nodes; connecting++) {
-          for (int lost = 0; lost <= 1; lost++) {
+          for (int lost = 0; lost <= 2; lost++) {
             rows.add(Arguments.of(nodes, established, connecting, lost));
           }
         }
@@ -57,7 +59,7 @@ class WeaveTableTest {
       set(scene, state, lost);
       assertThat(scene.check("weave-net/connections"))
           .as(state)
-          .isEqualTo(expected(nodes, established, connecting, state.equals("pending") ? lost : 0));
+          .isEqualTo(expected(nodes, established, connecting, state, lost));
     }
   }
 
