@@ -371,9 +371,12 @@ class WithoutServerTest {
                 .evaluate(saved)
                 .rating())
         .isEqualTo(Rating.HEALTHY);
-    assertThat(rules(SHARE_OF_FAILURES, "value < 0.05").evaluate(saved).explain())
+    ClusterStatus status = rules(SHARE_OF_FAILURES, "value < 0.05").evaluate(saved);
+    assertThat(status.explain())
         .startsWith("unknown")
-        .contains("a Prometheus is needed for shop/check");
+        .contains("more samples are needed for shop/check");
+    assertThat(status.summary())
+        .contains("The samples are not enough for all checks: ", "need a watch that scrapes");
   }
 
   @Test

@@ -63,15 +63,15 @@ final class ClusterExplanation {
     List<String> ids = new ArrayList<>();
     for (ComponentStatus component : status.components()) {
       component.checks().stream()
-          .filter(check -> !check.isAnswered() && needsPrometheus(check))
+          .filter(check -> !check.isAnswered() && needsMoreSamples(check))
           .forEach(check -> ids.add(component.component().id() + "/" + check.check().id()));
     }
     if (!ids.isEmpty()) {
-      line("  a Prometheus is needed for " + ComponentReasons.abbreviatedList(ids));
+      line("  more samples are needed for " + ComponentReasons.abbreviatedList(ids));
     }
   }
 
-  private boolean needsPrometheus(CheckStatus check) {
+  private boolean needsMoreSamples(CheckStatus check) {
     return check.check().queries().stream()
         .map(status.scenario().snapshot()::answer)
         .anyMatch(one -> one instanceof Answer.Failed && one.gap() == Answer.Gap.UNREAD_PAST);

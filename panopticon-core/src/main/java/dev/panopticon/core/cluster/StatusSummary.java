@@ -6,6 +6,7 @@ import dev.panopticon.core.evidence.CheckClauses;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.sample.Answer;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -107,9 +108,23 @@ public final class StatusSummary {
   }
 
   private String sourceFault() {
-    return status.cluster().queries().isEmpty()
-        ? "Nothing is checked"
+    if (status.cluster().queries().isEmpty()) {
+      return "Nothing is checked";
+    }
+    List<Answer.Failed> failures =
+        status.cluster().queries().stream()
+            .map(status.scenario().snapshot()::answer)
+            .filter(Answer.Failed.class::isInstance)
+            .map(Answer.Failed.class::cast)
+            .toList();
+    return !failures.isEmpty() && failures.stream().allMatch(StatusSummary::needsMoreSamples)
+        ? "The samples are not enough for all checks"
         : "The source of samples fails";
+  }
+
+  /** Such a source works, but has only seen one moment, as a saved scrape has. */
+  private static boolean needsMoreSamples(Answer.Failed failure) {
+    return failure.trouble() == Answer.Trouble.REJECTED && failure.gap() != Answer.Gap.NONE;
   }
 
   /**

@@ -30,7 +30,8 @@ import java.util.stream.Collectors;
  */
 public final class RecordedSamples implements SampleSource {
   private static final Answer NEEDS_PAST =
-      needsMore("saved samples show one moment: ranges and offsets need a Prometheus");
+      needsMore(
+          "saved samples show one moment: ranges and offsets need a watch that scrapes, or a Prometheus");
   private static final Answer NEEDS_ONE_REPLICA =
       needsMore("saved samples of several replicas answer plain selectors only");
   private static final Answer NOT_COMPUTED =

@@ -201,8 +201,8 @@ class RecordedSamplesTest {
       delimiter = '|',
       textBlock =
           """
-          rate(a[5m])    | saved samples show one moment: ranges and offsets need a Prometheus
-          up offset 5m   | saved samples show one moment: ranges and offsets need a Prometheus
+          rate(a[5m])    | saved samples show one moment: ranges and offsets need a watch that scrapes, or a Prometheus
+          up offset 5m   | saved samples show one moment: ranges and offsets need a watch that scrapes, or a Prometheus
           limitk(1, up)  | limitk is experimental in PromQL, and needs a Prometheus
           a{b=~"(?=c)"}  | the regular expression uses '(?=', which recorded samples do not match, at character 6 of 'a{b=~"(?=c)"}'
           """)
