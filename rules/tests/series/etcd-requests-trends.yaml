@@ -42,7 +42,7 @@ tests:
     expect: { etcd-requests-trends/failures: warning, etcd-requests-trends/fragmentation: unknown }
   the database has grown by a byte each second for four hours:
     parameters: *usual
-    series: { etcd_mvcc_db_total_size_in_bytes: 0+30x480 }
+    series: { etcd_mvcc_db_total_size_in_bytes: 0+30x480, grpc_server_handled_total: 0+600x480 }
     set: { etcd_server_quota_backend_bytes: 20000 }
     expect: { etcd-requests-trends/growth: warning }
     explains: 'in_four_hours = 28800,'

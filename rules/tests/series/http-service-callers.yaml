@@ -28,8 +28,8 @@ tests:
   no request has failed for a minute:
     parameters: *usual
     series:
-      'http_requests_total{status="200",handler=""}': 0+60x44
-      'http_requests_total{status="500"}': 0+15x40 600x3
+      'http_requests_total{status="200",handler=""}': 0+60x40
+      'http_requests_total{status="500"}': 0+15x36 540x3
     expect: { http-service/errors: healthy }
   the service is no target:
     parameters: *usual

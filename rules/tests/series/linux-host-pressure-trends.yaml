@@ -127,5 +127,6 @@ tests:
   processes have been killed for longer than the range:
     parameters: *usual
     series: { node_vmstat_oom_kill: 0+30x80 }
+    remove: '{__name__=~"node_(cpu|network)_.*_total"}'
     expect: { linux-host-pressure-trends/killed: warning }
     explains: 'h1: 1800 processes'

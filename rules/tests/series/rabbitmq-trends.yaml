@@ -46,7 +46,7 @@ tests:
     expect: { rabbitmq-trends/stalled: warning }
   full disks have gained a byte each second for four hours:
     parameters: *usual
-    series: { rabbitmq_disk_space_available_bytes: 0+30x480 }
+    series: { rabbitmq_disk_space_available_bytes: 0+30x480, rabbitmq_global_messages_acknowledged_total: 0+100x480 }
     expect: { rabbitmq-trends/filling: warning }
     explains: 'in_a_day = 100800,'
   full disks are ten minutes old, so their free space stands in for the forecast:

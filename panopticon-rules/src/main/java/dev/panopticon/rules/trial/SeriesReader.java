@@ -15,7 +15,9 @@ import dev.panopticon.rules.internal.yaml.Node.Sequence;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Place;
 import dev.panopticon.rules.problem.Problems;
+import dev.panopticon.rules.trial.RuleTest.Step;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -148,6 +150,31 @@ final class SeriesReader {
         }
       }
     }
+  }
+
+  /**
+   * Reports the first series whose values run out before a step that expects something. A check
+   * without samples often fails, so such a test could pass without testing its fault.
+   */
+  static void requireLongEnough(Scalar test, List<Step> steps, Problems problems) {
+    steps.stream()
+        .filter(step -> !step.expectation().isEmpty())
+        .map(Step::samples)
+        .flatMap(rated -> rated.series().stream().flatMap(all -> tooShort(all, rated.at())))
+        .findFirst()
+        .ifPresent(message -> problems.add(Code.TEST_SAMPLES, test.place(), message));
+  }
+
+  private static Stream<String> tooShort(TestSeries all, Instant rated) {
+    String message =
+        "the values of %s stop at %s, but the test is rated at %s: write more values, or end them"
+            + " with 'stale' or '_' if the series is meant to stop";
+    String time = Durations.printSetting(Duration.between(TestSeries.START, rated));
+    return all.labels().stream()
+        .flatMap(
+            series ->
+                all.stopsBefore(series, rated).stream()
+                    .map(end -> message.formatted(series, Durations.printSetting(end), time)));
   }
 
   static List<Labels> selected(String selector, Collection<Labels> series) {

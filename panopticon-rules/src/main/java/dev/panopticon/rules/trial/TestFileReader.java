@@ -386,6 +386,9 @@ final class TestFileReader {
     if (!found.hasErrors() && !steps.isEmpty()) {
       requireLast(keys, steps.get(steps.size() - 1), found);
     }
+    if (!found.hasErrors()) {
+      SeriesReader.requireLongEnough(name, steps, found);
+    }
     return steps;
   }
 

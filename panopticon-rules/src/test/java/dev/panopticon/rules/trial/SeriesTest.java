@@ -216,6 +216,35 @@ class SeriesTest {
     assertThat(result.details()).contains(message);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          series: { room: 100x10 }; expect: { queue: unknown }  | room{instance="a"} stop at 10m, but the test is rated at 20m
+          series: { room: 100x19 }; expect: { queue: healthy }  | room{instance="a"} stop at 19m, but the test is rated at 20m
+          steps: [{ at: 30m, expect: { queue: unknown } }]      | kind="mail"} stop at 20m, but the test is rated at 30m
+          """)
+  void test_whoseSeriesRunOut_isBroken(String test, String message) {
+    TestResult result = queue(test);
+
+    assertThat(result).isInstanceOf(TestResult.Broken.class);
+    assertThat(result.details()).contains(message, "end them with 'stale' or '_'");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "series: { room: 100x10 stale }; expect: { queue: unknown }",
+        "series: { room: 100x10 _ }; expect: { queue: unknown }",
+        "series: { room: 100x10 }; steps: [{ at: 10m, expect: { queue: healthy } }]",
+        "series: { room: 100x4 }; steps: [{ at: 5m, set: { room: 90 } }, { at: 20m, expect: { queue: healthy } }]"
+      })
+  void test_whoseSeriesEndOnPurposeOrLater_passes(String test) {
+    queue(test).test().verifyStrictly();
+  }
+
   @Test
   void file_withTooManyValues_isRefused() {
     StringBuilder tests = new StringBuilder("series:\n");

@@ -107,6 +107,18 @@ public final class TestSeries {
     return scrape(time) < points.size() && points.get(scrape(time)) instanceof Point.Value;
   }
 
+  /**
+   * Returns the time of the last value of a series, if nothing is written for it from then until a
+   * later scrape at or before a time: no further value, no gap and no end.
+   */
+  public Optional<Duration> stopsBefore(Labels series, Instant time) {
+    List<Point> points = points(series);
+    int last = points.size() - 1;
+    return last >= 0 && last < scrape(time) && points.get(last) instanceof Point.Value
+        ? Optional.of(interval.multipliedBy(last))
+        : Optional.empty();
+  }
+
   private int scrape(Instant time) {
     return (int) Math.min(length, time.toEpochMilli() / interval.toMillis());
   }
