@@ -37,8 +37,9 @@ checks:
       storage refuses are lost there for good.
     queries:
       appended: rate(prometheus_tsdb_head_samples_appended_total{job="${prometheus_job}"}[5m]) or rate(prometheus_agent_samples_appended_total{job="${prometheus_job}"}[5m])
-      # The share for the remote storage that refuses most; no series without remote write or traffic.
-      lost: max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="${prometheus_job}"}[5m]) / ((rate(prometheus_remote_storage_samples_failed_total{job="${prometheus_job}"}[5m]) + rate(prometheus_remote_storage_samples_total{job="${prometheus_job}"}[5m])) > 0))
+      # The share for the remote storage that refuses most; no series without remote write or traffic. The total
+      # counts each attempt, also those that fail, but not the samples that a queue drops when it is stopped.
+      lost: max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="${prometheus_job}"}[5m]) / (rate(prometheus_remote_storage_samples_total{job="${prometheus_job}"}[5m]) > rate(prometheus_remote_storage_samples_failed_total{job="${prometheus_job}"}[5m]) or rate(prometheus_remote_storage_samples_failed_total{job="${prometheus_job}"}[5m]) > 0))
     absent: 0
     value: lost
     healthy: lost <= 0.01

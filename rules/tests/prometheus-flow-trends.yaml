@@ -10,7 +10,7 @@ tests:
       'rate(prometheus_tsdb_head_samples_appended_total{job="prometheus"}[5m]) or rate(prometheus_agent_samples_appended_total{job="prometheus"}[5m])': |
         a{instance="p1:9090"} 1000
         a{instance="p2:9090"} 1000
-      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / ((rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) + rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m])) > 0))': |
+      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / (rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m]) > rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) or rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) > 0))': |
         a{instance="p1:9090"} 0
         a{instance="p2:9090"} 0
       'max by (instance) (max_over_time(prometheus_remote_storage_queue_highest_timestamp_seconds{job="prometheus"}[5m]) - (max_over_time(prometheus_remote_storage_queue_highest_sent_timestamp_seconds{job="prometheus"}[5m]) or 0 * prometheus_remote_storage_samples_pending{job="prometheus"} + on (instance) group_left () process_start_time_seconds{job="prometheus"}))': |
@@ -47,7 +47,7 @@ tests:
       'rate(prometheus_tsdb_head_samples_appended_total{job="prometheus"}[5m]) or rate(prometheus_agent_samples_appended_total{job="prometheus"}[5m])': |
         a{instance="p1:9090"} 1000
         a{instance="p2:9090"} 1000
-      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / ((rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) + rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m])) > 0))': '# no sample'
+      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / (rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m]) > rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) or rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) > 0))': '# no sample'
       'max by (instance) (max_over_time(prometheus_remote_storage_queue_highest_timestamp_seconds{job="prometheus"}[5m]) - (max_over_time(prometheus_remote_storage_queue_highest_sent_timestamp_seconds{job="prometheus"}[5m]) or 0 * prometheus_remote_storage_samples_pending{job="prometheus"} + on (instance) group_left () process_start_time_seconds{job="prometheus"}))': '# no sample'
       'max by (instance) (max_over_time(prometheus_remote_storage_highest_timestamp_in_seconds{job="prometheus"}[5m]) - ignoring (remote_name, url) group_right () (max_over_time(prometheus_remote_storage_queue_highest_sent_timestamp_seconds{job="prometheus"}[5m]) or 0 * prometheus_remote_storage_samples_pending{job="prometheus"} + on (instance) group_left () process_start_time_seconds{job="prometheus"}))': '# no sample'
       'rate(prometheus_tsdb_reloads_failures_total{job="prometheus"}[3h]) * 10800 or 0 * prometheus_agent_active_series{job="prometheus"}': |
@@ -71,7 +71,7 @@ tests:
     answer:
       'rate(prometheus_tsdb_head_samples_appended_total{job="prometheus"}[5m]) or rate(prometheus_agent_samples_appended_total{job="prometheus"}[5m])': |
         a{instance="p1:9090"} 1000
-      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / ((rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) + rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m])) > 0))': '# no sample'
+      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / (rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m]) > rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) or rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) > 0))': '# no sample'
       'max by (instance) (max_over_time(prometheus_remote_storage_queue_highest_timestamp_seconds{job="prometheus"}[5m]) - (max_over_time(prometheus_remote_storage_queue_highest_sent_timestamp_seconds{job="prometheus"}[5m]) or 0 * prometheus_remote_storage_samples_pending{job="prometheus"} + on (instance) group_left () process_start_time_seconds{job="prometheus"}))': '# no sample'
       'max by (instance) (max_over_time(prometheus_remote_storage_highest_timestamp_in_seconds{job="prometheus"}[5m]) - ignoring (remote_name, url) group_right () (max_over_time(prometheus_remote_storage_queue_highest_sent_timestamp_seconds{job="prometheus"}[5m]) or 0 * prometheus_remote_storage_samples_pending{job="prometheus"} + on (instance) group_left () process_start_time_seconds{job="prometheus"}))': '# no sample'
       'rate(prometheus_tsdb_reloads_failures_total{job="prometheus"}[3h]) * 10800 or 0 * prometheus_agent_active_series{job="prometheus"}': |
@@ -92,7 +92,7 @@ tests:
     answer:
       'rate(prometheus_tsdb_head_samples_appended_total{job="prometheus"}[5m]) or rate(prometheus_agent_samples_appended_total{job="prometheus"}[5m])': |
         a{instance="p1:9090"} 1000
-      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / ((rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) + rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m])) > 0))': |
+      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / (rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m]) > rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) or rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) > 0))': |
         a{instance="p1:9090"} 0
       'max by (instance) (max_over_time(prometheus_remote_storage_queue_highest_timestamp_seconds{job="prometheus"}[5m]) - (max_over_time(prometheus_remote_storage_queue_highest_sent_timestamp_seconds{job="prometheus"}[5m]) or 0 * prometheus_remote_storage_samples_pending{job="prometheus"} + on (instance) group_left () process_start_time_seconds{job="prometheus"}))': |
         a{instance="p1:9090"} 3
@@ -116,7 +116,7 @@ tests:
     parameters: *usual
     answer:
       'rate(prometheus_tsdb_head_samples_appended_total{job="prometheus"}[5m]) or rate(prometheus_agent_samples_appended_total{job="prometheus"}[5m])': '# no sample'
-      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / ((rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) + rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m])) > 0))': '# no sample'
+      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / (rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m]) > rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) or rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) > 0))': '# no sample'
       'max by (instance) (max_over_time(prometheus_remote_storage_queue_highest_timestamp_seconds{job="prometheus"}[5m]) - (max_over_time(prometheus_remote_storage_queue_highest_sent_timestamp_seconds{job="prometheus"}[5m]) or 0 * prometheus_remote_storage_samples_pending{job="prometheus"} + on (instance) group_left () process_start_time_seconds{job="prometheus"}))': '# no sample'
       'max by (instance) (max_over_time(prometheus_remote_storage_highest_timestamp_in_seconds{job="prometheus"}[5m]) - ignoring (remote_name, url) group_right () (max_over_time(prometheus_remote_storage_queue_highest_sent_timestamp_seconds{job="prometheus"}[5m]) or 0 * prometheus_remote_storage_samples_pending{job="prometheus"} + on (instance) group_left () process_start_time_seconds{job="prometheus"}))': '# no sample'
       'rate(prometheus_tsdb_reloads_failures_total{job="prometheus"}[3h]) * 10800 or 0 * prometheus_agent_active_series{job="prometheus"}': '# no sample'
@@ -135,7 +135,7 @@ tests:
       'rate(prometheus_tsdb_head_samples_appended_total{job="prometheus"}[5m]) or rate(prometheus_agent_samples_appended_total{job="prometheus"}[5m])': |
         a{instance="p1:9090"} 1000
         a{instance="p2:9090"} 1000
-      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / ((rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) + rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m])) > 0))': |
+      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / (rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m]) > rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) or rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) > 0))': |
         a{instance="p1:9090"} 0.01
         a{instance="p2:9090"} 0.01
       'max by (instance) (max_over_time(prometheus_remote_storage_queue_highest_timestamp_seconds{job="prometheus"}[5m]) - (max_over_time(prometheus_remote_storage_queue_highest_sent_timestamp_seconds{job="prometheus"}[5m]) or 0 * prometheus_remote_storage_samples_pending{job="prometheus"} + on (instance) group_left () process_start_time_seconds{job="prometheus"}))': |
@@ -168,7 +168,7 @@ tests:
       'rate(prometheus_tsdb_head_samples_appended_total{job="prometheus"}[5m]) or rate(prometheus_agent_samples_appended_total{job="prometheus"}[5m])': |
         a{instance="p1:9090"} 1000
         a{instance="p2:9090"} 1000
-      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / ((rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) + rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m])) > 0))': |
+      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / (rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m]) > rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) or rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) > 0))': |
         a{instance="p1:9090"} 0
         a{instance="p2:9090"} 0.011
       'max by (instance) (max_over_time(prometheus_remote_storage_queue_highest_timestamp_seconds{job="prometheus"}[5m]) - (max_over_time(prometheus_remote_storage_queue_highest_sent_timestamp_seconds{job="prometheus"}[5m]) or 0 * prometheus_remote_storage_samples_pending{job="prometheus"} + on (instance) group_left () process_start_time_seconds{job="prometheus"}))': |
@@ -201,7 +201,7 @@ tests:
       'rate(prometheus_tsdb_head_samples_appended_total{job="prometheus"}[5m]) or rate(prometheus_agent_samples_appended_total{job="prometheus"}[5m])': |
         a{instance="p1:9090"} 1000
         a{instance="p2:9090"} 1000
-      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / ((rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) + rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m])) > 0))': |
+      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / (rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m]) > rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) or rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) > 0))': |
         a{instance="p1:9090"} 0.011
         a{instance="p2:9090"} 0.011
       'max by (instance) (max_over_time(prometheus_remote_storage_queue_highest_timestamp_seconds{job="prometheus"}[5m]) - (max_over_time(prometheus_remote_storage_queue_highest_sent_timestamp_seconds{job="prometheus"}[5m]) or 0 * prometheus_remote_storage_samples_pending{job="prometheus"} + on (instance) group_left () process_start_time_seconds{job="prometheus"}))': |
@@ -234,7 +234,7 @@ tests:
       'rate(prometheus_tsdb_head_samples_appended_total{job="prometheus"}[5m]) or rate(prometheus_agent_samples_appended_total{job="prometheus"}[5m])': |
         a{instance="p1:9090"} 1000
         a{instance="p2:9090"} 1000
-      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / ((rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) + rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m])) > 0))': |
+      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / (rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m]) > rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) or rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) > 0))': |
         a{instance="p1:9090"} 0
         a{instance="p2:9090"} 0
       'max by (instance) (max_over_time(prometheus_remote_storage_queue_highest_timestamp_seconds{job="prometheus"}[5m]) - (max_over_time(prometheus_remote_storage_queue_highest_sent_timestamp_seconds{job="prometheus"}[5m]) or 0 * prometheus_remote_storage_samples_pending{job="prometheus"} + on (instance) group_left () process_start_time_seconds{job="prometheus"}))': |
@@ -267,7 +267,7 @@ tests:
       'rate(prometheus_tsdb_head_samples_appended_total{job="prometheus"}[5m]) or rate(prometheus_agent_samples_appended_total{job="prometheus"}[5m])': |
         a{instance="p1:9090"} 1000
         a{instance="p2:9090"} 1000
-      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / ((rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) + rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m])) > 0))': |
+      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / (rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m]) > rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) or rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) > 0))': |
         a{instance="p1:9090"} 0
         a{instance="p2:9090"} 0
       'max by (instance) (max_over_time(prometheus_remote_storage_queue_highest_timestamp_seconds{job="prometheus"}[5m]) - (max_over_time(prometheus_remote_storage_queue_highest_sent_timestamp_seconds{job="prometheus"}[5m]) or 0 * prometheus_remote_storage_samples_pending{job="prometheus"} + on (instance) group_left () process_start_time_seconds{job="prometheus"}))': |
@@ -300,7 +300,7 @@ tests:
       'rate(prometheus_tsdb_head_samples_appended_total{job="prometheus"}[5m]) or rate(prometheus_agent_samples_appended_total{job="prometheus"}[5m])': |
         a{instance="p1:9090"} 1000
         a{instance="p2:9090"} 1000
-      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / ((rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) + rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m])) > 0))': |
+      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / (rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m]) > rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) or rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) > 0))': |
         a{instance="p1:9090"} 0
         a{instance="p2:9090"} 0
       'max by (instance) (max_over_time(prometheus_remote_storage_queue_highest_timestamp_seconds{job="prometheus"}[5m]) - (max_over_time(prometheus_remote_storage_queue_highest_sent_timestamp_seconds{job="prometheus"}[5m]) or 0 * prometheus_remote_storage_samples_pending{job="prometheus"} + on (instance) group_left () process_start_time_seconds{job="prometheus"}))': |
@@ -333,7 +333,7 @@ tests:
       'rate(prometheus_tsdb_head_samples_appended_total{job="prometheus"}[5m]) or rate(prometheus_agent_samples_appended_total{job="prometheus"}[5m])': |
         a{instance="p1:9090"} 1000
         a{instance="p2:9090"} 1000
-      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / ((rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) + rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m])) > 0))': |
+      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / (rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m]) > rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) or rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) > 0))': |
         a{instance="p1:9090"} 0
         a{instance="p2:9090"} 0
       'max by (instance) (max_over_time(prometheus_remote_storage_queue_highest_timestamp_seconds{job="prometheus"}[5m]) - (max_over_time(prometheus_remote_storage_queue_highest_sent_timestamp_seconds{job="prometheus"}[5m]) or 0 * prometheus_remote_storage_samples_pending{job="prometheus"} + on (instance) group_left () process_start_time_seconds{job="prometheus"}))': |
@@ -366,7 +366,7 @@ tests:
       'rate(prometheus_tsdb_head_samples_appended_total{job="prometheus"}[5m]) or rate(prometheus_agent_samples_appended_total{job="prometheus"}[5m])': |
         a{instance="p1:9090"} 1000
         a{instance="p2:9090"} 1000
-      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / ((rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) + rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m])) > 0))': |
+      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / (rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m]) > rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) or rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) > 0))': |
         a{instance="p1:9090"} 0
         a{instance="p2:9090"} 0
       'max by (instance) (max_over_time(prometheus_remote_storage_queue_highest_timestamp_seconds{job="prometheus"}[5m]) - (max_over_time(prometheus_remote_storage_queue_highest_sent_timestamp_seconds{job="prometheus"}[5m]) or 0 * prometheus_remote_storage_samples_pending{job="prometheus"} + on (instance) group_left () process_start_time_seconds{job="prometheus"}))': |
@@ -401,7 +401,7 @@ tests:
       'rate(prometheus_tsdb_head_samples_appended_total{job="prometheus"}[5m]) or rate(prometheus_agent_samples_appended_total{job="prometheus"}[5m])': |
         a{instance="p1:9090"} 1000
         a{instance="p2:9090"} 1000
-      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / ((rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) + rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m])) > 0))': |
+      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / (rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m]) > rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) or rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) > 0))': |
         a{instance="p1:9090"} 0
         a{instance="p2:9090"} 0
       'max by (instance) (max_over_time(prometheus_remote_storage_queue_highest_timestamp_seconds{job="prometheus"}[5m]) - (max_over_time(prometheus_remote_storage_queue_highest_sent_timestamp_seconds{job="prometheus"}[5m]) or 0 * prometheus_remote_storage_samples_pending{job="prometheus"} + on (instance) group_left () process_start_time_seconds{job="prometheus"}))': |
@@ -436,7 +436,7 @@ tests:
       'rate(prometheus_tsdb_head_samples_appended_total{job="prometheus"}[5m]) or rate(prometheus_agent_samples_appended_total{job="prometheus"}[5m])': |
         a{instance="p1:9090"} 1000
         a{instance="p2:9090"} 1000
-      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / ((rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) + rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m])) > 0))': |
+      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / (rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m]) > rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) or rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) > 0))': |
         a{instance="p1:9090"} 0
         a{instance="p2:9090"} 0
       'max by (instance) (max_over_time(prometheus_remote_storage_queue_highest_timestamp_seconds{job="prometheus"}[5m]) - (max_over_time(prometheus_remote_storage_queue_highest_sent_timestamp_seconds{job="prometheus"}[5m]) or 0 * prometheus_remote_storage_samples_pending{job="prometheus"} + on (instance) group_left () process_start_time_seconds{job="prometheus"}))': |
@@ -469,7 +469,7 @@ tests:
       'rate(prometheus_tsdb_head_samples_appended_total{job="prometheus"}[5m]) or rate(prometheus_agent_samples_appended_total{job="prometheus"}[5m])': |
         a{instance="p1:9090"} 1000
         a{instance="p2:9090"} 1000
-      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / ((rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) + rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m])) > 0))': |
+      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / (rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m]) > rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) or rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) > 0))': |
         a{instance="p1:9090"} 0
         a{instance="p2:9090"} 0
       'max by (instance) (max_over_time(prometheus_remote_storage_queue_highest_timestamp_seconds{job="prometheus"}[5m]) - (max_over_time(prometheus_remote_storage_queue_highest_sent_timestamp_seconds{job="prometheus"}[5m]) or 0 * prometheus_remote_storage_samples_pending{job="prometheus"} + on (instance) group_left () process_start_time_seconds{job="prometheus"}))': |
@@ -502,7 +502,7 @@ tests:
       'rate(prometheus_tsdb_head_samples_appended_total{job="prometheus"}[5m]) or rate(prometheus_agent_samples_appended_total{job="prometheus"}[5m])': |
         a{instance="p1:9090"} 1000
         a{instance="p2:9090"} 1000
-      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / ((rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) + rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m])) > 0))': |
+      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / (rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m]) > rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) or rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) > 0))': |
         a{instance="p1:9090"} 0
         a{instance="p2:9090"} 0
       'max by (instance) (max_over_time(prometheus_remote_storage_queue_highest_timestamp_seconds{job="prometheus"}[5m]) - (max_over_time(prometheus_remote_storage_queue_highest_sent_timestamp_seconds{job="prometheus"}[5m]) or 0 * prometheus_remote_storage_samples_pending{job="prometheus"} + on (instance) group_left () process_start_time_seconds{job="prometheus"}))': |
@@ -535,7 +535,7 @@ tests:
       'rate(prometheus_tsdb_head_samples_appended_total{job="prometheus"}[5m]) or rate(prometheus_agent_samples_appended_total{job="prometheus"}[5m])': |
         a{instance="p1:9090"} 1000
         a{instance="p2:9090"} 1000
-      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / ((rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) + rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m])) > 0))': |
+      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / (rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m]) > rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) or rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) > 0))': |
         a{instance="p1:9090"} 0
         a{instance="p2:9090"} 0
       'max by (instance) (max_over_time(prometheus_remote_storage_queue_highest_timestamp_seconds{job="prometheus"}[5m]) - (max_over_time(prometheus_remote_storage_queue_highest_sent_timestamp_seconds{job="prometheus"}[5m]) or 0 * prometheus_remote_storage_samples_pending{job="prometheus"} + on (instance) group_left () process_start_time_seconds{job="prometheus"}))': |
@@ -564,7 +564,7 @@ tests:
     steps:
       - at: 1m
         answer:
-          'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / ((rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) + rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m])) > 0))': |
+          'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / (rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m]) > rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) or rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) > 0))': |
             a{instance="p1:9090"} 1
             a{instance="p2:9090"} 1
           'max by (instance) (max_over_time(prometheus_remote_storage_queue_highest_timestamp_seconds{job="prometheus"}[5m]) - (max_over_time(prometheus_remote_storage_queue_highest_sent_timestamp_seconds{job="prometheus"}[5m]) or 0 * prometheus_remote_storage_samples_pending{job="prometheus"} + on (instance) group_left () process_start_time_seconds{job="prometheus"}))': |
@@ -597,7 +597,7 @@ tests:
       'rate(prometheus_tsdb_head_samples_appended_total{job="prometheus"}[5m]) or rate(prometheus_agent_samples_appended_total{job="prometheus"}[5m])': |
         appended{instance="p1:9090"} 1000
         appended{instance="p2:9090"} 1000
-      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / ((rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) + rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m])) > 0))': '# no sample'
+      'max by (instance) (rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) / (rate(prometheus_remote_storage_samples_total{job="prometheus"}[5m]) > rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) or rate(prometheus_remote_storage_samples_failed_total{job="prometheus"}[5m]) > 0))': '# no sample'
       'max by (instance) (max_over_time(prometheus_remote_storage_queue_highest_timestamp_seconds{job="prometheus"}[5m]) - (max_over_time(prometheus_remote_storage_queue_highest_sent_timestamp_seconds{job="prometheus"}[5m]) or 0 * prometheus_remote_storage_samples_pending{job="prometheus"} + on (instance) group_left () process_start_time_seconds{job="prometheus"}))': |
         behind{instance="p1:9090"} 5
         behind{instance="p2:9090"} 5

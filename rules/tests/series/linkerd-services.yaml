@@ -5,16 +5,16 @@ interval: 30s
 samples: |
   up{job="linkerd-proxy",instance="web1:4191"} 1
 series:
-  'response_total{job="linkerd-proxy",instance="web1:4191",direction="outbound",deployment="web",dst_deployment="cart",dst_service="cart",dst_namespace="shop",classification="success"}': 0+600x160
-  'response_latency_ms_count{job="linkerd-proxy",instance="web1:4191",direction="outbound",deployment="web",dst_deployment="cart",dst_namespace="shop"}': 0+600x160
-  'response_latency_ms_sum{job="linkerd-proxy",instance="web1:4191",direction="outbound",deployment="web",dst_deployment="cart",dst_namespace="shop"}': 0+12000x160
+  'response_total{job="linkerd-proxy",instance="web1:4191",direction="outbound",deployment="web",dst_deployment="cart",dst_service="cart",dst_namespace="shop",tls="true",status_code="200",classification="success"}': 0+600x160
+  'response_latency_ms_count{job="linkerd-proxy",instance="web1:4191",direction="outbound",deployment="web",dst_deployment="cart",dst_service="cart",dst_namespace="shop",tls="true",status_code="200"}': 0+600x160
+  'response_latency_ms_sum{job="linkerd-proxy",instance="web1:4191",direction="outbound",deployment="web",dst_deployment="cart",dst_service="cart",dst_namespace="shop",tls="true",status_code="200"}': 0+12000x160
 tests:
   all is well:
     expect: { cart/calls: healthy, cart/endpoints: healthy, cart/call-latency: healthy, cart/traffic: healthy }
   all calls fail:
     series:
       response_total: 0+600x140 84000x19
-      'response_total{job="linkerd-proxy",instance="web1:4191",direction="outbound",deployment="web",dst_deployment="cart",dst_service="cart",dst_namespace="shop",classification="failure"}': 0x140 600+600x19
+      'response_total{job="linkerd-proxy",instance="web1:4191",direction="outbound",deployment="web",dst_deployment="cart",dst_service="cart",dst_namespace="shop",tls="true",status_code="500",classification="failure"}': 0x140 600+600x19
     expect: { cart/calls: critical }
   no pod is left:
     series:

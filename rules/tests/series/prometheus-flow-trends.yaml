@@ -32,6 +32,11 @@ tests:
   the remote store rejects samples:
     series: { prometheus_remote_storage_samples_failed_total: 0+3x20 30060+30000x19 }
     expect: { prometheus-flow-trends/remote-write: critical }
+    explains: 'lost = 1)'
+  a queue drops samples that it never tried to send:
+    series: { prometheus_remote_storage_samples_total: 0x40 }
+    expect: { prometheus-flow-trends/remote-write: critical }
+    explains: 'lost = 1)'
   the remote store is down:
     series: { prometheus_remote_storage_queue_highest_sent_timestamp_seconds: 0+30x20 600x19 }
     expect: { prometheus-flow-trends/remote-behind: critical }
@@ -97,7 +102,7 @@ tests:
   one remote store rejects samples, and another gets none:
     series:
       'prometheus_remote_storage_samples_failed_total{remote_name="far"}': 0+3x40
-      'prometheus_remote_storage_samples_total{remote_name="far"}': 0+27x40
+      'prometheus_remote_storage_samples_total{remote_name="far"}': 0+30x40
       'prometheus_remote_storage_samples_failed_total{job="prometheus",instance="p1:9090",remote_name="new",url="http://new/push"}': 0x40
       'prometheus_remote_storage_samples_total{job="prometheus",instance="p1:9090",remote_name="new",url="http://new/push"}': 0x40
     expect: { prometheus-flow-trends/remote-write: critical }
@@ -107,6 +112,7 @@ tests:
     expect: { prometheus-flow-trends/remote-behind: healthy }
   counters of failures have grown for longer than their ranges:
     series:
+      '{remote_name="far"}': stale
       prometheus_tsdb_reloads_failures_total: 0+30x480
       prometheus_tsdb_compactions_failed_total: 0+30x480
       prometheus_tsdb_head_samples_appended_total: 0+30x480

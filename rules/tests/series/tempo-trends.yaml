@@ -5,21 +5,21 @@ interval: 30s
 samples: |
   up{job="tempo",instance="t1:3200"} 1
   tempo_build_info{job="tempo",instance="t1:3200",version="2.9.0"} 1
-  tempo_receiver_refused_spans{job="tempo",instance="t1:3200",receiver="otlp",transport="grpc"} 0
+  tempo_receiver_refused_spans{job="tempo",instance="t1:3200",receiver="otlp/otlp_receiver",transport="grpc"} 0
   tempo_partition_ring_partitions{job="tempo",instance="t1:3200",name="livestore-partitions",state="Active"} 1
-  tempo_live_store_partition_owned{job="tempo",instance="t1:3200",partition="0"} 1
-  tempo_block_builder_owned_partitions{job="tempo",instance="t1:3200",partition="0"} 1
+  tempo_live_store_partition_owned{job="tempo",instance="t1:3200",partition="0",zone="a"} 1
+  tempo_block_builder_owned_partitions{job="tempo",instance="t1:3200",partition="0",state="Active"} 1
   tempo_ingester_failed_flushes_total{job="tempo",instance="t1:3200"} 0
   tempo_live_store_local_failed_flushes_total{job="tempo",instance="t1:3200"} 0
-  tempodb_blocklist_poll_errors_total{job="tempo",instance="t1:3200"} 0
+  tempodb_blocklist_poll_errors_total{job="tempo",instance="t1:3200",tenant="single-tenant"} 0
   tempodb_compaction_errors_total{job="tempo",instance="t1:3200"} 0
-  tempo_backend_scheduler_jobs_failed_total{job="tempo",instance="t1:3200"} 0
+  tempo_backend_scheduler_jobs_failed_total{job="tempo",instance="t1:3200",tenant="single-tenant",job_type="JOB_TYPE_COMPACTION"} 0
 series:
-  'tempo_receiver_accepted_spans{job="tempo",instance="t1:3200",receiver="otlp",transport="grpc"}': 0+6000x160
+  'tempo_receiver_accepted_spans{job="tempo",instance="t1:3200",receiver="otlp/otlp_receiver",transport="grpc"}': 0+6000x160
   'tempo_discarded_spans_total{job="tempo",instance="t1:3200",tenant="single-tenant",reason="trace_too_large"}': 0+3x160
-  'tempo_request_duration_seconds_count{job="tempo",instance="t1:3200",method="GET",route="api_search",status_code="200"}': 0+60x160
-  'tempo_request_duration_seconds_sum{job="tempo",instance="t1:3200",method="GET",route="api_search",status_code="200"}': 0+30x160
-  'tempo_distributor_kafka_write_bytes_total{job="tempo",instance="t1:3200"}': 0+1e6x160
+  'tempo_request_duration_seconds_count{job="tempo",instance="t1:3200",method="GET",route="api_search",status_code="200",ws="false"}': 0+60x160
+  'tempo_request_duration_seconds_sum{job="tempo",instance="t1:3200",method="GET",route="api_search",status_code="200",ws="false"}': 0+30x160
+  'tempo_distributor_kafka_write_bytes_total{job="tempo",instance="t1:3200",partition="0"}': 0+1e6x160
 tests:
   all is well:
     expect:
@@ -40,13 +40,13 @@ tests:
   searches fail:
     series:
       tempo_request_duration_seconds_count: 0+60x140 8400x19
-      'tempo_request_duration_seconds_count{job="tempo",instance="t1:3200",method="GET",route="api_search",status_code="500"}': 0x140 60+60x19
+      'tempo_request_duration_seconds_count{job="tempo",instance="t1:3200",method="GET",route="api_search",status_code="500",ws="false"}': 0x140 60+60x19
     expect: { tempo-trends/reads: critical }
   no live store owns a partition:
     series: { tempo_live_store_partition_owned: 1x140 0x19 }
     expect: { tempo-trends/partitions: critical }
   no block builder owns a partition:
-    series: { tempo_block_builder_owned_partitions: 1x140 0x19 }
+    series: { tempo_block_builder_owned_partitions: 1x140 stale }
     expect: { tempo-trends/partitions: critical }
   blocks cannot be flushed:
     series: { tempo_ingester_failed_flushes_total: 0x140 1+1x19 }

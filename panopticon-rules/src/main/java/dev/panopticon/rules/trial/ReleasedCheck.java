@@ -77,7 +77,10 @@ record ReleasedCheck(boolean isOriginal, List<String> queries, List<String> orig
             "resets((time() / 3 - process_start_time_seconds{")
         .replaceFirst(
             "resets\\(\\(time\\(\\) / 3 - (process_start_time_seconds\\{.*})\\)\\[(\\d+m):\\d+s]\\)(?=\\s*$)",
-            "$0 * (time() - max_over_time($1[$2]) < bool 3600)");
+            "$0 * (time() - max_over_time($1[$2]) < bool 3600)")
+        .replaceFirst(
+            "\\(\\((rate\\(prometheus_remote_storage_samples_failed_total.*?]\\)) \\+ (rate\\(.*?]\\))\\) > 0\\)",
+            "($2 > $1 or $1 > 0)");
   }
 
   static String oneLine(String query) {

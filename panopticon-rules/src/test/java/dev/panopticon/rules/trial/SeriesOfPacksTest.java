@@ -32,7 +32,7 @@ class SeriesOfPacksTest {
   /** The checks that no rule test can reach, as pack and check. */
   private static final Set<String> EXCEPTIONS =
       Set.of(
-          // Only a watch that has seen a workload before its removal gives it this check.
+          // It needs two discoveries, so RemovedWorkloadTest runs it on series.
           "workload.yaml removed");
 
   private static final Set<String> HEALTHY = new HashSet<>();
