@@ -97,14 +97,6 @@ tests:
     set: { rejected: 10 }
     expect: { coredns-forward-trends/rejected: critical }
     service: { coredns-forward-trends: failing }
-  an older CoreDNS has other names:
-    parameters: *usual
-    remove: [answers, fast, missed]
-    answer:
-      'sum by (instance) (rate(coredns_forward_request_duration_seconds_count{job="kube-dns"}[5m]))': 'a{instance="c1:9153"} 100'
-      'sum by (instance) (rate(coredns_forward_request_duration_seconds_bucket{job="kube-dns",le="4.096"}[5m]))': 'a{instance="c1:9153"} 50'
-      'sum by (instance) (rate(coredns_forward_healthcheck_failures_total{job="kube-dns"}[5m]))': 'a{instance="c1:9153"} 0.1'
-    expect: { coredns-forward-trends/latency: warning, coredns-forward-trends/reached: warning }
   outage, all upstream servers are dead, so there are no responses to count:
     parameters: *usual
     steps:

@@ -70,7 +70,7 @@ final class ShippedChecks {
     if (established > 1e9 || connecting < 0 || failed < 0 || pending < 0 || retrying < 0) {
       return Vote.SILENT;
     }
-    if (established >= 2 && pending == 0) {
+    if (established >= 2 && connecting + pending + retrying == 0 && failed <= 1) {
       return Vote.HEALTHY;
     }
     return established >= 1 && established + connecting >= 2 && pending <= 0

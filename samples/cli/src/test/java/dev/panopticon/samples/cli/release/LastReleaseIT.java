@@ -31,7 +31,13 @@ class LastReleaseIT {
   private static final String LAST_RELEASE = "b01dea88";
 
   /** Empty this list when {@link #LAST_RELEASE} changes. */
-  private static final List<Intended> INTENDED = List.of();
+  private static final List<Intended> INTENDED =
+      List.of(
+          new Intended(
+              "check-weave-net.yaml+connections",
+              "connections",
+              Change.WORSE,
+              "a router that kept connecting was healthy"));
 
   /** The letters of the ratings, from the best to the worst. */
   private static final String ORDER = ".wuc";
