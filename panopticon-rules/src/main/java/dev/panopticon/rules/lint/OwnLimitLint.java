@@ -42,7 +42,7 @@ record OwnLimitLint(LintedCheck check) {
       report(
           written(HEALTHY, WARNING).or(() -> ownElse),
           "only warns of failures that are retried or usual, which this line made critical in an earlier release; to be paged for them, give that check `retried: ~`");
-    } else if (isShipped(WARNING)) {
+    } else if (isShipped(WARNING) && !isShipped(HEALTHY)) {
       earlier.stream()
           .filter(this::ratesMoreNumbers)
           .findFirst()
