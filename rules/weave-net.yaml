@@ -38,7 +38,7 @@ checks:
       && connecting >= 0 && failed >= 0 && pending >= 0 && retrying >= 0
     # A router does not count itself: it expects nodes - 1, or quorum(nodes) - 1 for a majority.
     # A pending connection has reached a router, but gets no heartbeat from it.
-    healthy: established >= nodes - 1 && connecting + pending + retrying == 0 && failed <= 1
+    healthy: established >= nodes - 1 && connecting + pending + retrying + max(0, failed - 1) == 0
     # Warning while it tries further addresses, or the missing ones are still connecting or few enough to be tolerated.
     warning: >-
       established >= quorum(nodes) - 1
