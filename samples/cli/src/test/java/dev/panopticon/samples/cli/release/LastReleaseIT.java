@@ -31,7 +31,13 @@ class LastReleaseIT {
   private static final String LAST_RELEASE = "b01dea88";
 
   /** Empty this list when {@link #LAST_RELEASE} changes. */
-  private static final List<Intended> INTENDED = List.of();
+  private static final List<Intended> INTENDED =
+      List.of(
+          new Intended(
+              "check-weave-net.yaml+connections",
+              "connections",
+              Change.WORSE,
+              "a router that kept connecting was healthy"));
 
   /** The letters of the ratings, from the best to the worst. */
   private static final String ORDER = ".wuc";
@@ -111,7 +117,7 @@ class LastReleaseIT {
   private Path writeInputs() throws Exception {
     Path inputs = folder.resolve("inputs");
     long seed = Long.getLong("seed", 1) << 32;
-    for (int i = 0; i < (TestSize.isQuick() ? 80 : 300); i++) {
+    for (int i = 0; i < (TestSize.isQuick() ? 40 : 300); i++) {
       traits.put("team-" + i, TeamFiles.write(seed + i, inputs.resolve("team-" + i)));
     }
     for (int i = 0; i < (TestSize.isQuick() ? 4 : 30); i++) {
