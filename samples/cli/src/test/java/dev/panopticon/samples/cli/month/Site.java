@@ -145,7 +145,7 @@ final class Site {
     while (workload.readyPods() > workload.replicas || workload.updatedPods() > workload.replicas) {
       pods.remove(pods.get(0).version == workload.version ? pods.size() - 1 : 0);
     }
-    while (workload.updatedPods() < workload.replicas && pods.size() <= workload.replicas) {
+    while (!workload.isRefused && workload.updatedPods() < workload.replicas && pods.size() <= workload.replicas) {
       pods.add(newPod(workload));
     }
     for (Pod pod : pods) {
@@ -154,6 +154,8 @@ final class Site {
         pod.restarts += pod.isReady || now() % 120 == 0 ? 1 : 0;
       }
       pod.isReady = now() - pod.startedAt >= workload.startSeconds;
+      pod.series.clear();
+      workload.kubelet.accept(pod);
     }
   }
 
@@ -191,6 +193,9 @@ final class Site {
 
   private void scrapePods(Workload workload) {
     for (Pod pod : workload.isSelected ? workload.pods : List.<Pod>of()) {
+      if (!pod.isScheduled) {
+        continue;
+      }
       if (workload.program != Program.WITHOUT_METRICS) {
         scrape(workload, pod, workload.program, 0);
       }

@@ -4,6 +4,7 @@ import dev.panopticon.samples.cli.month.Workload.Pod;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** One scrape of kube-state-metrics. Most series that are always zero are left out. */
 final class StateMetrics {
@@ -82,6 +83,9 @@ final class StateMetrics {
       int minimum = workload.replicas - workload.replicas / 4;
       condition("deployment", own, "Available", workload.readyPods() >= minimum);
       condition("deployment", own, "Progressing", true);
+      if (workload.isRefused) {
+        condition("deployment", own, "ReplicaFailure", true);
+      }
     }
     String owner = ",owner_kind=" + (workload.isRollout ? "Rollout" : "Deployment");
     Map<String, Integer> sizes = new HashMap<>();
@@ -105,12 +109,12 @@ final class StateMetrics {
 
   private void container(Workload workload, Pod pod) {
     String kind = workload.isStateful ? "StatefulSet" : "ReplicaSet";
-    boolean isRunning =
-        workload.podSeries.stream().noneMatch(one -> one.startsWith("pod_status_phase"));
+    List<String> further = Stream.concat(workload.podSeries.stream(), pod.series.stream()).toList();
+    boolean isRunning = further.stream().noneMatch(one -> one.startsWith("pod_status_phase"));
     String own = pod(workload.namespace, kind, pod, isRunning) + ",container=app";
     put("pod_container_info", own + ",image=" + workload.name + ":" + pod.version, 1);
     put("pod_container_status_restarts_total", own, pod.restarts);
-    for (String series : workload.podSeries) {
+    for (String series : further) {
       String[] parts = series.split(" ", -1);
       put(parts[0], own + "," + parts[1], Double.parseDouble(parts[2]));
     }
@@ -131,8 +135,10 @@ final class StateMetrics {
     put("pod_owner", own + ",owner_kind=" + kind + ",owner_name=" + pod.owner, 1);
     put("pod_created", own, pod.createdAt);
     put("pod_status_phase", own + ",phase=Running", isRunning ? 1 : 0);
-    put("pod_status_ready", own + ",condition=true", pod.isReady ? 1 : 0);
-    put("pod_status_ready", own + ",condition=false", pod.isReady ? 0 : 1);
+    if (pod.hasCondition) {
+      put("pod_status_ready", own + ",condition=true", pod.isReady ? 1 : 0);
+      put("pod_status_ready", own + ",condition=false", pod.isReady ? 0 : 1);
+    }
     return own;
   }
 

@@ -2,6 +2,7 @@ package dev.panopticon.samples.cli.month;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** A deployment or stateful set of a {@link Site}. Events change its fields. */
 final class Workload {
@@ -21,6 +22,12 @@ final class Workload {
 
   /** Whether its Service selects its pods. If not, a ServiceMonitor does not find them either. */
   boolean isSelected = true;
+
+  /** Changes the state of each pod before a scrape. */
+  Consumer<Pod> kubelet = pod -> {};
+
+  /** Whether a quota or a policy keeps Kubernetes from creating its pods. */
+  boolean isRefused;
 
   long createdAt;
   int replicas = 2;
@@ -56,6 +63,15 @@ final class Workload {
     long createdAt;
     long startedAt;
     boolean isReady;
+
+    /** As {@link #podSeries}, for the current scrape only. */
+    final List<String> series = new ArrayList<>();
+
+    /** Prometheus has no target for a pod without a node. */
+    boolean isScheduled = true;
+
+    /** Whether {@code kube_pod_status_ready} is collected. */
+    boolean hasCondition = true;
   }
 
   Workload(String namespace, String name, Program program) {
