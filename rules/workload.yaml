@@ -2,7 +2,8 @@
 # Each deployment or stateful set becomes a component with the checks of the template whose metrics its pods have.
 # Discovery fills in the jobs, the number of instances, and the parameters whose names start with "workload".
 #
-# A workload gets only the checks for its kind. Failed requests that a check explains end its wait.
+# A workload gets only the checks for its kind. Failed requests that a check explains end its wait, and so do pods
+# that waiting does not cure, such as those in a crash loop.
 #
 #   check         kind              fails if                                     rating                       after
 #   pods          deployment        less than half of the pods are available     warning, critical with none  5m
@@ -12,6 +13,7 @@
 #   unready-pods  stateful set      a pod is not ready                           warning                      15m
 #   owned-pods    other controller  less than half of the pods are ready         warning, critical with none  5m
 #   crash-loops   any               a pod stays in CrashLoopBackOff              warning                      10m
+#   endpoints     behind a Service  it lost its endpoints while pods are ready   critical                     1m
 #   scraped       scraped           Prometheus lacks a target for a ready pod    warning, unknown with none   5m
 #   removed       just removed      its callers began to fail with its removal   that of their failures
 panopticon: 1
@@ -190,6 +192,45 @@ checks:
     healthy: value == 0
     else: warning
     combine: worst
+  endpoints:
+    title: Services without endpoints
+    fault: has a Service that has lost its endpoints
+    means: state
+    unit: Services
+    runbook: "First: `kubectl -n ${workload_namespace} describe services`, and compare the selector of the one without endpoints with the labels of the pods."
+    queries:
+      ready: >-
+        max by (namespace, workload) (
+        label_replace(kube_deployment_status_replicas_available{deployment=~"${workloads}",namespace="${workload_namespace}"}, "workload", "$1", "deployment", "(.+)")
+        or label_replace(kube_statefulset_status_replicas_ready{statefulset=~"${workloads}",namespace="${workload_namespace}"}, "workload", "$1", "statefulset", "(.+)"))
+      # Services that had pods of a workload within the last hour, and still exist without any endpoint. The three parts read
+      # EndpointSlices, Endpoints, and the counts of an old kube-state-metrics, which only have the name of the Service.
+      # Left out are Services for metrics, a release or a role, which can rightly be empty.
+      lost: >-
+        count by (namespace, workload) (group by (namespace, workload, endpoint) (label_replace(
+        label_replace(max_over_time(kube_endpointslice_endpoints{namespace="${workload_namespace}",endpointslice!~".+-(metrics|canary|preview|ro|read|repl|replicas?|standby)-[^-]+"}[1h]),
+        "endpoint", "$1", "endpointslice", "(.+)-.+")
+        and on (namespace, endpoint) label_replace(kube_endpointslice_info{namespace="${workload_namespace}"}, "endpoint", "$1", "endpointslice", "(.+)-.+")
+        unless on (namespace, endpoint) label_replace(kube_endpointslice_endpoints{namespace="${workload_namespace}"}, "endpoint", "$1", "endpointslice", "(.+)-.+"),
+        "workload", "$1", "targetref_name", "(.+?)-([a-z0-9]{6,10}-[a-z0-9]{5}|[0-9]+)")
+        or label_replace(max_over_time((
+        group by (namespace, endpoint, ip) (kube_endpoint_address{namespace="${workload_namespace}",endpoint!~".+-(metrics|canary|preview|ro|read|repl|replicas?|standby)"})
+        * on (namespace, ip) group_left (pod) topk by (namespace, ip) (1,
+        label_replace(kube_pod_info{namespace="${workload_namespace}",host_network!="true",created_by_kind!="Job"}, "ip", "$1", "pod_ip", "(.+)")))[1h:5m])
+        and on (namespace, endpoint) kube_endpoint_info{namespace="${workload_namespace}"}
+        unless on (namespace, endpoint) kube_endpoint_address{namespace="${workload_namespace}"},
+        "workload", "$1", "pod", "(.+?)-([a-z0-9]{6,10}-[a-z0-9]{5}|[0-9]+)")
+        or label_replace(kube_endpoint_address_available{namespace="${workload_namespace}"} == 0
+        and on (namespace, endpoint) max_over_time(kube_endpoint_address_available{namespace="${workload_namespace}"}[1h]) > 0,
+        "workload", "$1", "endpoint", "(.+)")))
+    by: [namespace, workload]
+    join-on: [namespace, workload]
+    voters: 0
+    absent: 0
+    value: lost
+    healthy: lost == 0 || ready == 0
+    combine: worst
+    for: 1m               # Kubernetes lists a pod as an endpoint within seconds
   scraped:
     title: Pods that Prometheus knows
     fault: has ready pods that Prometheus does not scrape

@@ -17,6 +17,10 @@ answer:
   cart/crash-loops: "# no sample"
   db/crash-loops: "# no sample"
   web/crash-loops: "# no sample"
+  cart/endpoints/ready: "# no sample"
+  cart/endpoints/lost: "# no sample"
+  db/endpoints/ready: "# no sample"
+  web/endpoints/ready: "# no sample"
   web/owned-pods/wanted: n{namespace="shop",owner_name="web"} 4
   web/owned-pods/ready: n{namespace="shop",owner_name="web"} 4
 tests:
@@ -37,6 +41,46 @@ tests:
       - { at: 1s, set: { kube_deployment_status_replicas_available: 3 }, expect: { cart: healthy } }
       - { at: 900s, expect: { cart: healthy } }
       - { at: 901s, expect: { cart/missing-pods: warning, cart/pods: healthy } }
+  outage, its Service loses its endpoints:
+    steps:
+      - { at: 0s, expect: { cart: healthy } }
+      - at: 1s
+        answer:
+          cart/endpoints/ready: n{namespace="shop",workload="cart"} 4
+          cart/endpoints/lost: n{namespace="shop",workload="cart"} 1
+        expect: { cart: healthy }
+      - { at: 60s, expect: { cart: healthy } }
+      - { at: 61s, expect: { cart/endpoints: critical, db: healthy } }
+  an unusable count of Services is not healthy:
+    answer:
+      cart/endpoints/ready: n{namespace="shop",workload="cart"} 3
+      db/endpoints/ready: n{namespace="shop",workload="db"} 3
+      web/endpoints/ready: n{namespace="shop",workload="web"} 3
+      cart/endpoints/lost: |    # one query for the whole namespace
+        n{namespace="shop",workload="cart"} NaN
+        n{namespace="shop",workload="db"} NaN
+        n{namespace="shop",workload="web"} NaN
+    expect: { cart/endpoints: unknown, db/endpoints: unknown, web/endpoints: unknown }
+  only the workloads whose Services are empty fail:
+    answer:
+      cart/endpoints/ready: n{namespace="shop",workload="cart"} 3
+      db/endpoints/ready: n{namespace="shop",workload="db"} 3
+      web/endpoints/ready: n{namespace="shop",workload="web"} 3
+      cart/endpoints/lost: |    # one query for the whole namespace
+        n{namespace="shop",workload="cart"} 0
+        n{namespace="shop",workload="db"} 1
+        n{namespace="shop",workload="web"} 1
+    expect: { cart/endpoints: healthy, db/endpoints: critical, web/endpoints: critical }
+  the Services of the others are repaired:
+    answer:
+      cart/endpoints/ready: n{namespace="shop",workload="cart"} 3
+      db/endpoints/ready: n{namespace="shop",workload="db"} 3
+      web/endpoints/ready: n{namespace="shop",workload="web"} 3
+      cart/endpoints/lost: |    # one query for the whole namespace
+        n{namespace="shop",workload="cart"} 1
+        n{namespace="shop",workload="db"} 0
+        n{namespace="shop",workload="web"} 0
+    expect: { cart/endpoints: critical, db/endpoints: healthy, web/endpoints: healthy }
   outage, the rollout is stuck:
     steps:
       - { at: 0s, expect: { cart: healthy } }

@@ -1,0 +1,76 @@
+# The Services of the deployment cart and the stateful set db, as three generations of kube-state-metrics report them.
+panopticon-tests: 1
+rules: ../../workload.yaml
+interval: 30s
+samples: |
+  kube_deployment_spec_replicas{job="kube-state-metrics",instance="state:8080",namespace="shop",deployment="cart"} 1
+  kube_deployment_status_replicas_available{job="kube-state-metrics",instance="state:8080",namespace="shop",deployment="cart"} 1
+  kube_statefulset_replicas{job="kube-state-metrics",instance="state:8080",namespace="shop",statefulset="db"} 1
+  kube_statefulset_status_replicas_ready{job="kube-state-metrics",instance="state:8080",namespace="shop",statefulset="db"} 1
+series:
+  'up{job="kube-state-metrics",instance="state:8080"}': 1x40
+tests:
+  all is well:
+    series:
+      'kube_endpointslice_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="cart-b7x2k"}': 1x40
+      'kube_endpointslice_endpoints{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="cart-b7x2k",targetref_name="cart-5d9c7b8f6d-x2k4p"}': 1x40
+    expect: { cart/endpoints: healthy }
+  a Service with another name loses its endpoints:
+    series:
+      'kube_endpointslice_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="basket-b7x2k"}': 1x40
+      'kube_endpointslice_endpoints{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="basket-b7x2k",targetref_name="cart-5d9c7b8f6d-x2k4p"}': 1x30 stale
+    expect: { cart/endpoints: critical }
+  so does that of a stateful set:
+    series:
+      'kube_endpointslice_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="sql-b7x2k"}': 1x40
+      'kube_endpointslice_endpoints{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="sql-b7x2k",targetref_name="db-0"}': 1x30 stale
+    expect: { db/endpoints: critical }
+  the Service of another workload loses them:
+    series:
+      'kube_endpointslice_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="sql-b7x2k"}': 1x40
+      'kube_endpointslice_endpoints{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="sql-b7x2k",targetref_name="db-0"}': 1x30 stale
+    expect: { cart/endpoints: healthy }
+  the endpoints move to another slice:
+    series:
+      'kube_endpointslice_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="cart-b7x2k"}': 1x40
+      'kube_endpointslice_endpoints{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="cart-b7x2k",targetref_name="cart-5d9c7b8f6d-x2k4p"}': 1x30 stale
+      'kube_endpointslice_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="cart-c8z4m"}': _x31 1x9
+      'kube_endpointslice_endpoints{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="cart-c8z4m",targetref_name="cart-5d9c7b8f6d-x2k4p"}': _x31 1x9
+    expect: { cart/endpoints: healthy }
+  the Service is deleted:
+    series:
+      'kube_endpointslice_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="cart-b7x2k"}': 1x30 stale
+      'kube_endpointslice_endpoints{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="cart-b7x2k",targetref_name="cart-5d9c7b8f6d-x2k4p"}': 1x30 stale
+    expect: { cart/endpoints: healthy }
+  the pods are gone too:
+    series:
+      'kube_endpointslice_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="cart-b7x2k"}': 1x40
+      'kube_endpointslice_endpoints{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="cart-b7x2k",targetref_name="cart-5d9c7b8f6d-x2k4p"}': 1x30 stale
+      kube_deployment_status_replicas_available: 1x30 0x9
+    expect: { cart/endpoints: healthy }
+  the only replica is promoted:
+    series:
+      'kube_endpointslice_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="db-ro-b7x2k"}': 1x40
+      'kube_endpointslice_endpoints{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="db-ro-b7x2k",targetref_name="db-0"}': 1x30 stale
+    expect: { db/endpoints: healthy }
+  an Endpoints object loses its addresses:
+    series:
+      'kube_endpoint_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpoint="basket"}': 1x40
+      'kube_endpoint_address{job="kube-state-metrics",instance="state:8080",namespace="shop",endpoint="basket",ip="10.1.0.7",ready="true"}': 1x30 stale
+      'kube_pod_info{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="cart-5d9c7b8f6d-x2k4p",pod_ip="10.1.0.7"}': 1x40
+    expect: { cart/endpoints: critical }
+  its pod got the address of one that is gone:
+    series:
+      'kube_endpoint_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpoint="mail"}': 1x40
+      'kube_endpoint_address{job="kube-state-metrics",instance="state:8080",namespace="shop",endpoint="mail",ip="10.1.0.7",ready="true"}': 1x30 stale
+      'kube_pod_info{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="mail-6c8d7b9f5d-b4k2x",pod_ip="10.1.0.7"}': 1x30 stale
+      'kube_pod_info{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="cart-5d9c7b8f6d-x2k4p",pod_ip="10.1.0.7"}': _x31 1x9
+    expect: { cart/endpoints: healthy }
+  an old version counts no address any more:
+    series:
+      'kube_endpoint_address_available{job="kube-state-metrics",instance="state:8080",namespace="shop",endpoint="cart"}': 1x30 0x9
+    expect: { cart/endpoints: critical }
+  it has never counted one:
+    series:
+      'kube_endpoint_address_available{job="kube-state-metrics",instance="state:8080",namespace="shop",endpoint="cart"}': 0x40
+    expect: { cart/endpoints: healthy }
