@@ -290,7 +290,13 @@ public final class Cluster {
     return settings.reviewer;
   }
 
-  Coverage coverage() {
+  /**
+   * Returns what its statuses know of the site beyond their checks.
+   *
+   * @hidden
+   */
+  @SuppressWarnings("exports") // for the other packages of Panopticon
+  public Coverage coverage() {
     return settings.coverage;
   }
 

@@ -6,6 +6,7 @@ import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.evidence.SwitchedOff;
+import dev.panopticon.core.evidence.UnratedKubernetes;
 import dev.panopticon.core.internal.plan.CatchAll;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.internal.traffic.FailureRule;
@@ -81,6 +82,9 @@ final class Unmeasured {
           Text.plural(jobs.size(), "no rule rates the job ", "no rule rates the jobs ")
               + Text.visible(names(jobs))
               + " (run `panopticon init --update`)");
+    }
+    if (status.cluster().coverage().hasUnratedKubernetes(status.scenario().snapshot())) {
+      clauses.add(UnratedKubernetes.CLAUSE);
     }
     return clauses.isEmpty() ? "" : "Not measured: " + String.join("; ", clauses) + ".";
   }

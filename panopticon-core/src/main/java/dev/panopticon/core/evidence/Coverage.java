@@ -32,8 +32,10 @@ import java.util.stream.Stream;
  * @param ignored the jobs and parts of jobs that need no rules
  * @param switchedOff the components and checks that are disabled for lack of metrics
  * @param pods the query for the pods that a failed Kubernetes node may account for
+ * @param stuck the query for the pods that waiting does not cure
  * @param replaced the query for the pods whose samples have outlived them
  * @param machines the query for the name of the machine at each address
+ * @param kubernetes the query for a Kubernetes that no pack can rate
  * @param needed the metrics that the system of each component or template always has
  */
 public record Coverage(
@@ -41,8 +43,10 @@ public record Coverage(
     Set<String> ignored,
     List<SwitchedOff> switchedOff,
     Optional<Query> pods,
+    Optional<Query> stuck,
     Optional<Query> replaced,
     Optional<Query> machines,
+    Optional<Query> kubernetes,
     Map<String, Set<String>> needed) {
   /** For rules that do not claim to cover a site. */
   public static final Coverage NONE = ignoring(List.of(), Set.of());
@@ -65,19 +69,34 @@ public record Coverage(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
         Map.of());
   }
 
   /** Returns a copy that does not look for targets without rules. */
   public Coverage withoutTargets() {
-    return new Coverage(List.of(), ignored, switchedOff, pods, replaced, machines, needed);
+    return new Coverage(
+        List.of(), ignored, switchedOff, pods, stuck, replaced, machines, Optional.empty(), needed);
+  }
+
+  /** Returns a copy with nothing but what hold times depend on. */
+  public Coverage forHoldTimes() {
+    Optional<Query> none = Optional.empty();
+    return new Coverage(List.of(), Set.of(), List.of(), none, stuck, none, none, none, Map.of());
   }
 
   /** Returns the queries that show where pods run, and whether missing metrics have appeared. */
   public Stream<Query> queries() {
     return Stream.concat(
-        Stream.of(pods, replaced, machines).flatMap(Optional::stream),
+        Stream.of(pods, stuck, replaced, machines, kubernetes).flatMap(Optional::stream),
         switchedOff.stream().flatMap(one -> one.needed().stream()).flatMap(List::stream));
+  }
+
+  /** Returns whether the site has a Kubernetes that no pack can rate. */
+  public boolean hasUnratedKubernetes(Snapshot snapshot) {
+    return kubernetes.map(snapshot::answer).orElse(null) instanceof Answer.Samples found
+        && !found.samples().isEmpty();
   }
 
   /** Returns the jobs that some checks read. */

@@ -8,6 +8,7 @@ import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.Fault;
+import dev.panopticon.core.evidence.Coverage;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.rating.Rating;
@@ -65,8 +66,11 @@ public final class LookBack {
   private LookBack(ClusterStatus status) {
     this.status = status;
     Cluster cluster = status.cluster();
+    boolean lacksPods =
+        checks(status).anyMatch(one -> isReplayed(one) && Signs.isOfWorkloads(one.check()));
     this.failing =
         Cluster.of(cluster.id(), status.components().stream().map(LookBack::failing).toList())
+            .withCoverage(lacksPods ? cluster.coverage().forHoldTimes() : Coverage.NONE)
             .withHostLabel(cluster.hostLabel())
             .withTogether(cluster.together());
   }

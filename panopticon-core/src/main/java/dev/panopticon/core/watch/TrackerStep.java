@@ -11,6 +11,7 @@ import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.evidence.StuckPods;
 import dev.panopticon.core.internal.plan.CatchAll;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Snapshot;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +51,9 @@ final class TrackerStep {
   Round evaluate(Snapshot snapshot, Collection<NodeMaintenance> nodes) {
     forget();
     int remarksBefore = remarks.size();
+    StuckPods pods = new StuckPods(snapshot, cluster.coverage());
+    BiFunction<Component, CheckStatus, CheckStatus> hold =
+        (component, raw) -> hold(component, withoutExcuse(component, raw, pods));
     ClusterStatus status;
     do {
       remarks.subList(remarksBefore, remarks.size()).clear();
@@ -56,8 +61,8 @@ final class TrackerStep {
       status =
           withFaults(
               nodes.isEmpty()
-                  ? cluster.evaluate(snapshot, this::hold)
-                  : cluster.evaluate(snapshot, nodes).withChecks(this::hold));
+                  ? cluster.evaluate(snapshot, hold)
+                  : cluster.evaluate(snapshot, nodes).withChecks(hold));
     } while (confirm(status));
     List<Maintenance> windows = new ArrayList<>(before.maintenance());
     for (NodeMaintenance one : nodes) {
@@ -244,6 +249,19 @@ final class TrackerStep {
 
   private static boolean has(Component component, String check) {
     return component.checks().stream().map(Check::id).anyMatch(check::equals);
+  }
+
+  /** Stuck pods end the wait of their check, and a pause between two crashes is no repair. */
+  private CheckStatus withoutExcuse(Component component, CheckStatus raw, StuckPods pods) {
+    Subject subject = Subject.check(component.id(), raw.check().id());
+    if (pods.endWaitOf(raw)) {
+      confirmed.add(subject);
+    }
+    return raw.rating() != Rating.CRITICAL
+            && rating(before.subjects().get(subject)) == Rating.CRITICAL
+            && pods.areBetweenCrashes(raw)
+        ? raw.held(Rating.CRITICAL, CheckStatus.Evidence.PROVED, "held at critical because its pods have only just crashed")
+        : raw;
   }
 
   private CheckStatus hold(Component component, CheckStatus raw) {

@@ -5,7 +5,9 @@ import dev.panopticon.core.check.Ids;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.evidence.Coverage;
+import dev.panopticon.core.evidence.StuckPods;
 import dev.panopticon.core.evidence.SwitchedOff;
+import dev.panopticon.core.evidence.UnratedKubernetes;
 import dev.panopticon.core.internal.machine.HostNames;
 import dev.panopticon.core.internal.machine.ReplacedPods;
 import dev.panopticon.core.internal.machine.UnreadyPods;
@@ -117,11 +119,15 @@ final class ClusterReader {
                     ignored,
                     unmeasured(rules, components),
                     ofPods(UnreadyPods.QUERY, components, where),
+                    ofPods(StuckPods.QUERY, components, where),
                     ofPods(ReplacedPods.QUERY, components, where),
                     rules
                         .workloads()
                         .flatMap(all -> all.questions().docker())
                         .map(any -> Query.of(ParsedQuery.addMatchers(where, HostNames.QUERY))),
+                    fields.has(JobScope.IGNORED) && !hasKubernetes(components)
+                        ? Optional.of(ofSite(UnratedKubernetes.QUERY, where))
+                        : Optional.empty(),
                     UnmeasuredChecks.neededMetrics(components)))
             .withAbout(about)
             .withHostLabel(hostLabel)
@@ -175,18 +181,25 @@ final class ClusterReader {
         .toList();
   }
 
-  /** Returns a query if the site is a Kubernetes. It covers all namespaces, as nodes have none. */
+  /** Returns a query if the site is a Kubernetes. */
   private static Optional<Query> ofPods(
       String query, List<LoadedComponent> components, List<LabelMatcher> where) {
-    List<LabelMatcher> ofSite =
-        where.stream().filter(one -> !Conventions.NAMESPACE_LABELS.contains(one.label())).toList();
+    return hasKubernetes(components) ? Optional.of(ofSite(query, where)) : Optional.empty();
+  }
+
+  private static boolean hasKubernetes(List<LoadedComponent> components) {
     return components.stream()
-        .filter(
+        .anyMatch(
             one ->
                 one.source().map().has(Stacks.KEY)
-                    && one.parameters().values().containsKey("kubernetes_state_job"))
-        .findAny()
-        .map(any -> Query.of(ParsedQuery.addMatchers(ofSite, query)));
+                    && one.parameters().values().containsKey("kubernetes_state_job"));
+  }
+
+  /** The query covers all namespaces, as nodes have none. */
+  private static Query ofSite(String query, List<LabelMatcher> where) {
+    List<LabelMatcher> matchers =
+        where.stream().filter(one -> !Conventions.NAMESPACE_LABELS.contains(one.label())).toList();
+    return Query.of(ParsedQuery.addMatchers(matchers, query));
   }
 
   private About about() {

@@ -160,8 +160,11 @@ public final class Survey {
     Inventory inventory = jobs.run(scrapes.targets(), split, now);
     PackMatches matches = jobs.matches();
     List<Members> families = WorkloadSurvey.families(server, catalogue);
+    List<String> unrated = WorkloadSurvey.unratedKubernetes(server);
     if (inventory.jobs().isEmpty() && families.stream().noneMatch(Members::areCalled)) {
-      throw noTargets(omissions);
+      throw unrated.isEmpty()
+          ? noTargets(omissions)
+          : new RefusalException("the server has no targets", true, unrated.get(0));
     }
     Applications applications = applications(inventory, matches, omissions);
     FactSurvey facts =
@@ -178,7 +181,8 @@ public final class Survey {
         WorkloadSurvey.facts(server, owners),
         families,
         omissions,
-        Stream.concat(warnings.stream(), RarePushes.warnings(server, inventory.jobs()).stream())
+        Stream.of(warnings, RarePushes.warnings(server, inventory.jobs()), unrated)
+            .flatMap(List::stream)
             .toList());
   }
 

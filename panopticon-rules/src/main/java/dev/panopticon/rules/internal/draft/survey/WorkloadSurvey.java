@@ -1,5 +1,6 @@
 package dev.panopticon.rules.internal.draft.survey;
 
+import dev.panopticon.core.evidence.UnratedKubernetes;
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.rules.internal.draft.pack.Catalogue;
@@ -64,6 +65,13 @@ final class WorkloadSurvey {
 
     boolean hasNodes = !server.inAllNamespaces().ask(NODES).isEmpty();
     return new WorkloadFacts(hasNodes, Map.copyOf(images), Map.copyOf(servers));
+  }
+
+  /** Returns a line for the user if the site has a Kubernetes that no pack can rate. */
+  static List<String> unratedKubernetes(ServerQueries server) {
+    return server.inAllNamespaces().tryToAsk(UnratedKubernetes.QUERY).orElse(List.of()).isEmpty()
+        ? List.of()
+        : List.of("Not measured: " + UnratedKubernetes.CLAUSE + ".");
   }
 
   /** Returns the members that each family would have, the largest family first. */
