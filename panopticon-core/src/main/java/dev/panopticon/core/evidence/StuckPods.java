@@ -27,18 +27,24 @@ public final class StuckPods {
   /** A longer hold time says how long a failure can be borne, so no evidence shortens it. */
   private static final Duration START = Duration.ofMinutes(5);
 
-  /** What a sample of the query says. Its value is the ordinal. */
+  /** What a sample of the query says by its value. */
   private enum State {
     /** A pod is not ready, and may yet become so. */
-    STARTING,
+    STARTING(0),
     /** A pod is not ready, and waiting will not change that. */
-    STUCK,
+    STUCK(1),
     /** A pod in a crash loop is ready for the moment. */
-    BETWEEN_CRASHES,
+    BETWEEN_CRASHES(2),
     /** Kubernetes does not create the pods of a workload. */
-    REFUSED,
+    REFUSED(3),
     /** A workload is new and has never had a ready pod. What it needs may still be installed. */
-    NEW
+    NEW(4);
+
+    private final int value;
+
+    State(int value) {
+      this.value = value;
+    }
   }
 
   private static final String READY = "kube_pod_status_ready{condition=\"true\"}";
@@ -111,7 +117,7 @@ public final class StuckPods {
               .map(StuckPods::key)
               .or(() -> describedBy(sample.labels()));
       for (State state : State.values()) {
-        if (workload.isPresent() && sample.value() == state.ordinal()) {
+        if (workload.isPresent() && sample.value() == state.value) {
           workloads
               .computeIfAbsent(workload.get(), any -> new HashMap<>())
               .merge(state, 1, Integer::sum);
@@ -141,12 +147,11 @@ public final class StuckPods {
   }
 
   private static String pods(State state, String query) {
-    return "%d * group by (namespace, pod) (%s)".formatted(state.ordinal(), query);
+    return "%d * group by (namespace, pod) (%s)".formatted(state.value, query);
   }
 
   private static String workloads(State state, String query) {
-    return "%d * group by (namespace, deployment, statefulset) (%s)"
-        .formatted(state.ordinal(), query);
+    return "%d * group by (namespace, deployment, statefulset) (%s)".formatted(state.value, query);
   }
 
   /**
