@@ -6,7 +6,6 @@ import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.evidence.Signs;
-import dev.panopticon.core.evidence.StuckPods;
 import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.rating.Rating;
@@ -79,7 +78,6 @@ public record KnownFailures(String component, List<Incident> incidents, ClusterS
     return isOfInstances(check)
         && isBrief(check)
         && !isCrashLoop(check)
-        && (isOfInstances(rule) || !hasStuckPods())
         && (rule.isSymptom() || isOfInstances(rule) || outage.state() != Failure.State.FAILING);
   }
 
@@ -87,13 +85,6 @@ public record KnownFailures(String component, List<Incident> incidents, ClusterS
     return status.faults().stream()
         .filter(one -> one.component().equals(component) && one.check().equals(check.id()))
         .allMatch(one -> status.at().isBefore(one.since().plus(Times.RESTART)));
-  }
-
-  private boolean hasStuckPods() {
-    StuckPods pods = new StuckPods(status.scenario().snapshot(), status.cluster().coverage());
-    return status.component(component).stream()
-        .flatMap(one -> one.checks().stream())
-        .anyMatch(one -> pods.endWaitOf(one.measured()));
   }
 
   /** Each crash is brief, so the times of successive ones are added up. */

@@ -181,29 +181,6 @@ class ExcusedWorkloadsIT {
     }
   }
 
-  @Test
-  void crashLoop_afterAnotherCheckHasPaged_doesNotPassForARestart() throws Exception {
-    Workload cache = site.deploy("shop", "redis", Program.REDIS).stateful();
-    cache.kubelet =
-        pod -> {
-          if (site.now() >= onset) {
-            pod.restarts = 0;
-            Death.CRASH.apply(pod, site.now() - onset, site.now());
-          }
-        };
-    site.run(10);
-    Instant calm = site.scrapes.now().minus(Scrapes.INTERVAL);
-    cache.errorShare = 1;
-    site.run(10 + AT_ONCE.toMinutes());
-
-    try (SiteServer server = new SiteServer(site, folder)) {
-      assertThat(server.replay(server.init(calm), calm, site.scrapes.now()))
-          .filteredOn(one -> one.pages() > 0)
-          .map(one -> one.at().getEpochSecond() >= onset)
-          .containsExactly(false, true);
-    }
-  }
-
   /** Adds a workload whose only pod fails for some seconds from the onset. */
   private Workload fails(String name, Death death, int seconds) {
     Workload workload = site.deploy(name, name, Program.WITHOUT_METRICS).replicas(1);
