@@ -11,6 +11,7 @@ import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.evidence.StuckPods;
 import dev.panopticon.core.internal.plan.CatchAll;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Snapshot;
@@ -53,6 +54,9 @@ final class TrackerStep {
     ScrapeTargets targets = new ScrapeTargets(cluster, snapshot);
     BiFunction<Component, CheckStatus, CheckStatus> inEffect =
         (component, raw) -> hold(component, raw, snapshot, targets);
+    StuckPods pods = new StuckPods(snapshot, cluster.coverage());
+    BiFunction<Component, CheckStatus, CheckStatus> hold =
+        (component, raw) -> hold(component, withoutExcuse(component, raw, pods));
     ClusterStatus status;
     do {
       remarks.subList(remarksBefore, remarks.size()).clear();
@@ -62,6 +66,8 @@ final class TrackerStep {
               nodes.isEmpty()
                   ? cluster.evaluate(snapshot, inEffect)
                   : cluster.evaluate(snapshot, nodes).withChecks(inEffect));
+                  ? cluster.evaluate(snapshot, hold)
+                  : cluster.evaluate(snapshot, nodes).withChecks(hold));
     } while (confirm(status));
     List<Maintenance> windows = new ArrayList<>(before.maintenance());
     for (NodeMaintenance one : nodes) {
@@ -252,6 +258,20 @@ final class TrackerStep {
 
   private CheckStatus hold(
       Component component, CheckStatus raw, Snapshot snapshot, ScrapeTargets targets) {
+  /** Stuck pods end the wait of their check, and a pause between two crashes is no repair. */
+  private CheckStatus withoutExcuse(Component component, CheckStatus raw, StuckPods pods) {
+    Subject subject = Subject.check(component.id(), raw.check().id());
+    if (pods.endWaitOf(raw)) {
+      confirmed.add(subject);
+    }
+    return raw.rating() != Rating.CRITICAL
+            && rating(before.subjects().get(subject)) == Rating.CRITICAL
+            && pods.areBetweenCrashes(raw)
+        ? raw.held(Rating.CRITICAL, CheckStatus.Evidence.PROVED, "held at critical because its pods have only just crashed")
+        : raw;
+  }
+
+  private CheckStatus hold(Component component, CheckStatus raw) {
     Subject subject = Subject.check(component.id(), raw.check().id());
     CheckMemory memory = before.checks().get(subject);
     Tracked tracked = before.subjects().get(subject);
