@@ -21,8 +21,8 @@ parameters:
     type: text
     default: cadvisor
     description: the job label of cAdvisor
-    # The one inside a kubelet tells no version, and gives its containers a namespace.
-    found-by: cadvisor_version_info{cadvisorVersion!=""} or container_last_seen{name!="",namespace="",metrics_path=""}
+    # The one inside a kubelet tells no version, and gives its containers a namespace. The one inside Alloy has a build info.
+    found-by: cadvisor_version_info{cadvisorVersion!=""} or cadvisor_build_info or container_last_seen{name!="",namespace="",metrics_path=""}
 voters: any
 by: [host, name]
 roles:

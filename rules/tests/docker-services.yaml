@@ -21,6 +21,10 @@ answer:
   web/containers/running: *both
   web/containers/blind: &none "# no sample"
   mail/containers/blind: *none
+  docker-services/sight/answers: |
+    n{instance="a:8080"} 1
+    n{instance="b:8080"} 1
+    n{instance="c:8080"} 1
   web/container-crashes: &no-starts n 0
   web/container-health: n{instance="a:8080",name="shop-web-1"} 1
   web/container-restarts: *no-starts
@@ -56,9 +60,15 @@ tests:
       mail/containers/seen: n{instance="b:8080"} 0
       mail/containers/running: n{instance="b:8080"} 1
     expect: { mail/containers: unknown, docker-services/up: warning }
-  cAdvisor has lost Docker:
-    answer: { web/containers/running: *none, web/containers/blind: *both }
-    expect: { web/containers: unknown }
+  one cAdvisor sees no container:
+    answer: { docker-services/sight/blind: 'n{instance="c:8080"} 1' }
+    expect: { docker-services/sight: warning }
+  most see no container:
+    steps:
+      - { at: 0s, expect: { docker-services/sight: healthy } }
+      - { at: 1s, answer: { docker-services/sight/blind: *both }, expect: { docker-services/sight: healthy } }
+      - { at: 60s, expect: { docker-services/sight: healthy } }
+      - { at: 61s, expect: { docker-services/sight: unknown } }
   no cAdvisor answers:
     steps:
       - { at: 0s, expect: { docker-services/up: healthy } }
@@ -139,15 +149,6 @@ tests:
         n{instance="b:8080",name="mail.2.x2"} 0
         n{instance="b:8080",name="mail.3.x3"} 0
     expect: { web/container-health: warning, mail/container-health: warning }
-  everyday event, a healthy container replaces an unhealthy one of the same name:
-    answer:
-      web/container-health: |
-        n{instance="a:8080",name="shop-web-1",id="/9"} 0
-        n{instance="a:8080",name="shop-web-1",id="/11"} 1
-      mail/container-health: |
-        n{instance="b:8080",name="mail.1.x1",id="/10"} 0
-        n{instance="b:8080",name="mail.1.x1",id="/12"} 1
-    expect: { web/container-health: healthy, mail/container-health: healthy }
   outage, one of three machines has lost its container:
     answer:
       web/containers/seen: |

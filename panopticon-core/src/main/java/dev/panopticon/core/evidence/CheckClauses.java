@@ -97,6 +97,10 @@ public final class CheckClauses {
     if (isExact ? !Signs.provesFault(check) : votes.usable() == votes.healthy()) {
       return "%s has no usable sample%s".formatted(which, silent(check));
     }
+    // A discovery that fails is unknown, although its own fault has been measured.
+    if (check.check().meaning() == Meaning.DISCOVERY && !check.check().fault().isEmpty()) {
+      return name + " " + check.check().fault() + on(check, names(bad));
+    }
     String fault =
         check
             .fault(name)

@@ -17,6 +17,7 @@ import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.RequestReader;
 import dev.panopticon.rules.internal.loader.TestNamespaces;
 import dev.panopticon.rules.internal.loader.UpChecks;
+import dev.panopticon.rules.internal.loader.WorkloadStandIns;
 import dev.panopticon.rules.internal.loader.WorkloadTemplate;
 import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
 import dev.panopticon.rules.internal.loader.source.PackHeader;
@@ -156,7 +157,7 @@ record MemberChecks(WorkloadChoice choice, WorkloadPlaces.Placement placement) {
       boolean expectsLife =
           check.meaning() == Meaning.TRAFFIC
               || (read.position().isOfProxy(check) && check.meaning() != Meaning.REQUESTS);
-      boolean isOfAgent = choice.docker().isPresent() && check.isUp();
+      boolean isOfAgent = choice.docker().isPresent() && WorkloadStandIns.isOfAgent(check);
       if (!isUncounted && !isOfAgent && !(choice.wasRemoved() && expectsLife)) {
         Check own =
             choice.isRemoved() && check.isSymptom() ? SharedChecks.whileCalled(check) : check;

@@ -30,6 +30,7 @@ import dev.panopticon.rules.internal.inventory.WorkloadName;
 import dev.panopticon.rules.internal.loader.FamilyRules;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.WorkloadRules;
+import dev.panopticon.rules.internal.loader.WorkloadStandIns;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -344,12 +345,18 @@ final class WorkloadComponents {
    * @param problem the reason why the check is unknown, or an empty string
    */
   Check check(String problem) {
-    return workloads.questions().docker().stream()
-        .flatMap(any -> workloads.main().loaded().component().checks().stream())
+    return checksOfAgents()
         .filter(Check::isUp)
         .findFirst()
-        .map(agents -> agents.toBuilder().means(Meaning.DISCOVERY).unknownBecause(problem).build())
+        .map(agents -> agents.toBuilder().unknownBecause(problem).build())
         .orElseGet(() -> checkOfKubernetes(problem));
+  }
+
+  private Stream<Check> checksOfAgents() {
+    return workloads.questions().docker().stream()
+        .flatMap(any -> workloads.main().loaded().component().checks().stream())
+        .filter(WorkloadStandIns::isOfAgent)
+        .map(one -> one.toBuilder().means(Meaning.DISCOVERY).build());
   }
 
   /**
@@ -412,7 +419,11 @@ final class WorkloadComponents {
                 "",
                 Map.of()))
         .position(new Position(List.of(Position.ALL), List.of()))
-        .check(check(String.join("; ", allProblems)))
+        .checks(
+            Stream.concat(
+                    Stream.of(check(String.join("; ", allProblems))),
+                    checksOfAgents().filter(one -> !one.isUp()))
+                .toList())
         .build();
   }
 }

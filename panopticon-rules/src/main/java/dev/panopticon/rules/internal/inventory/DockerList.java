@@ -1,5 +1,6 @@
 package dev.panopticon.rules.internal.inventory;
 
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.rules.internal.inventory.DockerService.Form;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 /**
  * Decides which services of Docker should run. Nothing exports that, so a service is expected once
  * it has run for a while or has passed a health check. It stays unless the engines show that it was
- * removed.
+ * removed. One that the rules allow to end must run for a day, or pass a health check.
  */
 final class DockerList {
   /** Docker waits at most a minute before it starts a crashed container again. */
@@ -30,6 +31,9 @@ final class DockerList {
 
   /** The samples of one scrape are at most this far apart. */
   private static final int SCRAPE_SECONDS = 4;
+
+  /** No job is taken to run for this long. */
+  private static final Duration LONGER_THAN_A_JOB = Duration.ofDays(1);
 
   private final Map<DockerService, Memory> known = new HashMap<>();
   private boolean hasReadPast;
@@ -42,6 +46,9 @@ final class DockerList {
     private double lastSeen = Double.NEGATIVE_INFINITY;
     private List<DockerService> awaited = List.of();
     private boolean isExpected;
+
+    /** Whether it has shown that it is no job. */
+    private boolean isLasting;
   }
 
   /** Takes the answers of a round. */
@@ -54,12 +61,15 @@ final class DockerList {
     replies.samples(questions.health()).stream()
         .filter(health -> health.value() == 1)
         .flatMap(health -> DockerService.of(health.labels()).stream())
-        .filter(DockerService::isDeclared)
+        .filter(service -> service.form().isDeclared())
         .flatMap(service -> Stream.ofNullable(known.get(service)))
-        .forEach(one -> one.isExpected = true);
+        .forEach(one -> one.isLasting = true);
     known.forEach(
-        (service, one) ->
-            one.isExpected |= one.lastSeen - one.since >= service.form().minAge().toSeconds());
+        (service, one) -> {
+          double age = one.lastSeen - one.since;
+          one.isLasting |= age >= LONGER_THAN_A_JOB.toSeconds();
+          one.isExpected |= one.isLasting || age >= service.form().minAge().toSeconds();
+        });
     if (replies.failure().isEmpty()) {
       forget(areAllSeen(questions, replies, seen, targets), now.getEpochSecond());
     }
@@ -149,13 +159,37 @@ final class DockerList {
             });
   }
 
+  private Stream<Map.Entry<DockerService, Memory>> expected(DockerQuestions questions) {
+    Set<DockerService> awaited = new HashSet<>();
+    known.values().forEach(one -> awaited.addAll(one.awaited));
+    return known.entrySet().stream()
+        .filter(one -> one.getValue().isExpected && !awaited.contains(one.getKey()))
+        .filter(
+            one -> one.getValue().isLasting || !questions.ended().contains(one.getKey().path()));
+  }
+
+  /** Returns why some containers that run are not rated, or an empty string. */
+  String problem(DockerQuestions questions, Instant now) {
+    List<String> names =
+        expected(questions)
+            .filter(one -> now.getEpochSecond() - one.getValue().lastSeen <= MAX_PAUSE_SECONDS)
+            .map(Map.Entry::getKey)
+            .filter(one -> !one.hasUsableName())
+            .map(one -> "'" + Text.visible(one.name()) + "'")
+            .sorted()
+            .toList();
+    return names.isEmpty()
+        ? ""
+        : "no component can be named after %s, so rename %s; a name starts with a letter or a digit, and has only those and _ . -"
+            .formatted(
+                Text.list(names, 3), names.size() == 1 ? "this container" : "these containers");
+  }
+
   /** Returns the services that should run, sorted by project and name. */
-  List<FoundWorkload> workloads() {
+  List<FoundWorkload> workloads(DockerQuestions questions) {
     Map<WorkloadName, FoundWorkload> all = new TreeMap<>();
-    Set<DockerService> meantToEnd = new HashSet<>();
-    known.values().forEach(one -> meantToEnd.addAll(one.awaited));
-    known.entrySet().stream()
-        .filter(one -> one.getValue().isExpected && !meantToEnd.contains(one.getKey()))
+    expected(questions)
+        .filter(one -> one.getKey().hasUsableName())
         .sorted(Comparator.comparing(one -> one.getValue().lastSeen))
         .map(one -> found(one.getKey(), one.getValue()))
         .forEach(one -> all.put(one.name(), one));

@@ -13,8 +13,9 @@ import java.util.TreeMap;
  * The queries about the containers of a site.
  *
  * @param jobs the jobs of cAdvisor
+ * @param ended the {@linkplain DockerService#path paths} of the services that may end
  */
-public record DockerQuestions(List<String> jobs, List<LabelMatcher> where) {
+public record DockerQuestions(List<String> jobs, List<LabelMatcher> where, List<String> ended) {
   private static final String LAST_SEEN = "container_last_seen";
 
   /** Returns the queries of every round. */
@@ -22,7 +23,8 @@ public record DockerQuestions(List<String> jobs, List<LabelMatcher> where) {
     return List.of(lastSeen(), health(), engines());
   }
 
-  Query lastSeen() {
+  /** Returns the query for when each container of the last minutes was seen. */
+  public Query lastSeen() {
     return byContainer("max", containers(LAST_SEEN));
   }
 
@@ -44,7 +46,7 @@ public record DockerQuestions(List<String> jobs, List<LabelMatcher> where) {
    * Returns the queries for when each container was last seen after running long enough to be
    * expected.
    */
-  Map<Duration, Query> past() {
+  public Map<Duration, Query> past() {
     Map<Duration, Query> all = new TreeMap<>();
     for (DockerService.Form form : DockerService.Form.values()) {
       all.computeIfAbsent(form.minAge(), this::lastSeenAtAge);

@@ -35,7 +35,7 @@ public record DockerService(Form form, String project, String name) {
           STACK,
           SWARM_SERVICE);
 
-  /** Docker allows no other names, and these are safe in queries and commands. */
+  /** Docker allows no other names for containers, and these are safe in queries and commands. */
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][\\w.-]{0,252}");
 
   /** A task has the name of its service, its slot or node, and its id. */
@@ -47,10 +47,15 @@ public record DockerService(Form form, String project, String name) {
 
   private static final Pattern RUN_OF_COMPOSE = Pattern.compile(".+[-_]run[-_][0-9a-f]{12}");
 
+  /** Further replicas come and go, and without labels nothing shows that they belong to it. */
+  private static final Pattern FIRST_OF_COMPOSE = Pattern.compile(".+-.+-1|.+_.+_1");
+
   /** The kind of deployment that a container belongs to. */
   public enum Form {
     COMPOSE,
     SWARM,
+    /** The first container of a service of Compose, which is only known by its name. */
+    NAMED_BY_COMPOSE,
     /** Containers whose names end with the hash of a release, as those of Kamal and Nomad do. */
     RELEASES,
     CONTAINER;
@@ -59,41 +64,62 @@ public record DockerService(Form form, String project, String name) {
      * Returns for how long it must have run to be expected. The migrations of a deployment end
      * within minutes, but a container without labels may be any job of cron.
      */
-    Duration minAge() {
-      return this == COMPOSE || this == SWARM ? Duration.ofMinutes(5) : Duration.ofHours(1);
+    public Duration minAge() {
+      return isDeclared() ? Duration.ofMinutes(5) : Duration.ofHours(1);
+    }
+
+    /** Returns whether it is a service of Compose or Swarm. */
+    boolean isDeclared() {
+      return this != RELEASES && this != CONTAINER;
     }
   }
 
-  /** Returns the service of a series of cAdvisor, unless its container runs only once. */
-  static Optional<DockerService> of(Labels series) {
+  /**
+   * Returns the service of a series of cAdvisor, unless its container runs only once. If its labels
+   * have a name that cannot be used, the container goes by its own name.
+   */
+  public static Optional<DockerService> of(Labels series) {
     boolean isOneOff =
         series.value(ONE_OFF).equalsIgnoreCase("true")
             || RUN_OF_COMPOSE.matcher(series.value("name")).matches();
-    return Optional.of(read(series))
-        .filter(one -> !isOneOff && NAME.matcher(one.name).matches())
-        .filter(one -> one.project.isEmpty() || NAME.matcher(one.project).matches());
+    return isOneOff
+        ? Optional.empty()
+        : byLabels(series)
+            .filter(DockerService::hasUsableName)
+            .or(() -> Optional.of(byName(series.value("name"))));
   }
 
-  private static DockerService read(Labels series) {
+  /** Returns whether it can become a component. */
+  public boolean hasUsableName() {
+    return NAME.matcher(name).matches() && (project.isEmpty() || NAME.matcher(project).matches());
+  }
+
+  private static Optional<DockerService> byLabels(Labels series) {
     String service = series.value(SWARM_SERVICE);
     if (!service.isEmpty()) {
       String stack = series.value(STACK);
-      return service.startsWith(stack + "_")
-          ? new DockerService(Form.SWARM, stack, service.substring(stack.length() + 1))
-          : new DockerService(Form.SWARM, "", service);
+      return Optional.of(
+          service.startsWith(stack + "_")
+              ? new DockerService(Form.SWARM, stack, service.substring(stack.length() + 1))
+              : new DockerService(Form.SWARM, "", service));
     }
-    if (!series.value(COMPOSE_SERVICE).isEmpty()) {
-      return new DockerService(
-          Form.COMPOSE, series.value(COMPOSE_PROJECT), series.value(COMPOSE_SERVICE));
-    }
-    Matcher task = TASK.matcher(series.value("name"));
+    return Optional.of(series.value(COMPOSE_SERVICE))
+        .filter(name -> !name.isEmpty())
+        .map(name -> new DockerService(Form.COMPOSE, series.value(COMPOSE_PROJECT), name));
+  }
+
+  private static DockerService byName(String container) {
+    Matcher task = TASK.matcher(container);
     if (task.matches()) {
       return new DockerService(Form.SWARM, "", task.group(1));
     }
-    Matcher release = RELEASE.matcher(series.value("name"));
+    if (FIRST_OF_COMPOSE.matcher(container).matches()) {
+      return new DockerService(Form.NAMED_BY_COMPOSE, "", container);
+    }
+    Matcher release = RELEASE.matcher(container);
     return release.matches()
         ? new DockerService(Form.RELEASES, "", release.group(1))
-        : new DockerService(Form.CONTAINER, "", series.value("name"));
+        : new DockerService(Form.CONTAINER, "", container);
   }
 
   /** Returns the workload that it is. Its project is its namespace. */
@@ -110,9 +136,9 @@ public record DockerService(Form form, String project, String name) {
         .toList();
   }
 
-  /** Returns whether it is a service of Compose or Swarm. */
-  boolean isDeclared() {
-    return form == Form.COMPOSE || form == Form.SWARM;
+  /** Returns PROJECT/NAME, or its name if it has no project. */
+  public String path() {
+    return project.isEmpty() ? name : project + "/" + name;
   }
 
   /** Returns whether its containers may run on any node. */
@@ -136,7 +162,7 @@ public record DockerService(Form form, String project, String name) {
       case COMPOSE -> "docker compose -p %s logs --tail 50 %s".formatted(project, name);
       case SWARM -> "docker service ps --no-trunc " + nameInSwarm();
       case RELEASES -> "docker ps -a --filter name=" + name;
-      case CONTAINER -> "docker logs --tail 50 " + name;
+      case NAMED_BY_COMPOSE, CONTAINER -> "docker logs --tail 50 " + name;
     };
   }
 

@@ -89,16 +89,17 @@ public final class WorkloadCensus {
 
   private Census ofDocker(Questions questions, Replies replies, Inventory inventory, Instant now) {
     replies.require(questions.targets());
-    containers.update(questions.docker().orElseThrow(), replies, inventory.targets(), now);
+    DockerQuestions docker = questions.docker().orElseThrow();
+    containers.update(docker, replies, inventory.targets(), now);
     backends.read(questions.backends(), replies, inventory, now);
     details.readAddresses(questions, replies, now);
     lastRound = now;
     return new Census(
         inventory.withBackends(backends.of(questions.backends().keySet())),
-        containers.workloads(),
+        containers.workloads(docker),
         Map.of(),
         details.addresses(),
-        replies.failure().isEmpty() ? "" : FAILED + replies.failure(),
+        replies.failure().isEmpty() ? containers.problem(docker, now) : FAILED + replies.failure(),
         false,
         replies.canCompute());
   }

@@ -150,14 +150,19 @@ public record WorkloadRules(
           template.get().source().place(),
           "the template for Docker must be the only one for workloads; rate the others in a second cluster file");
     }
-    return template.map(one -> new DockerQuestions(containerJobs(one), where));
+    return template.map(
+        one -> new DockerQuestions(containerJobs(one), where, list(one, "docker_ended")));
   }
 
   private static List<String> containerJobs(LoadedComponent template) {
-    return template.parameters().values().get("container_job") instanceof List<?> jobs
-            && !jobs.isEmpty()
-        ? jobs.stream().map(String::valueOf).toList()
-        : List.of("");
+    List<String> jobs = list(template, "container_job");
+    return jobs.isEmpty() ? List.of("") : jobs;
+  }
+
+  private static List<String> list(LoadedComponent template, String parameter) {
+    return template.parameters().values().get(parameter) instanceof List<?> items
+        ? items.stream().map(String::valueOf).toList()
+        : List.of();
   }
 
   private static Set<String> ratedKinds(Collection<LoadedComponent> written) {

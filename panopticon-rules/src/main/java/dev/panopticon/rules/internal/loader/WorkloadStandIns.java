@@ -1,5 +1,6 @@
 package dev.panopticon.rules.internal.loader;
 
+import dev.panopticon.core.check.Check;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
 import dev.panopticon.rules.internal.yaml.Node;
@@ -30,6 +31,11 @@ public final class WorkloadStandIns {
   public static final String COMMAND = "docker ps -a";
 
   private WorkloadStandIns() {}
+
+  /** Returns whether a check of the template for Docker is about cAdvisor instead of a service. */
+  public static boolean isOfAgent(Check check) {
+    return check.isUp() || check.id().equals("sight");
+  }
 
   /** Returns whether a template is for the services of Docker. */
   static boolean isForDocker(ComponentSource source) {

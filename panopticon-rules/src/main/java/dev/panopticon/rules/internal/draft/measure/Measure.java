@@ -21,7 +21,7 @@ public final class Measure {
   public static Draft numbers(ServerQueries server, Draft draft) throws RefusalException {
     Draft timed =
         ProbeIntervals.measure(server, ShortWindows.measure(server, Sizes.measure(server, draft)));
-    return GatewayLimits.add(server, BatchLimits.add(server, timed));
+    return EndedServices.add(server, GatewayLimits.add(server, BatchLimits.add(server, timed)));
   }
 
   /**

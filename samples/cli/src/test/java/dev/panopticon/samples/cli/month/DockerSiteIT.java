@@ -10,8 +10,8 @@ import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.rating.Rating;
-import dev.panopticon.samples.cli.month.DockerSite.Engine;
 import dev.panopticon.samples.cli.month.DockerSite.Service;
+import dev.panopticon.samples.cli.month.DockerSite.Sight;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,8 +33,8 @@ class DockerSiteIT {
   private final List<Event> events = new ArrayList<>();
 
   @ParameterizedTest
-  @CsvSource({"OLD_COMPOSE, false", "COMPOSE, true", "SWARM, true"})
-  void outages_pageTheTeamOfTheirProject(Engine engine, boolean hasExporter) throws Exception {
+  @CsvSource({"compose V0_38, false", "compose V0_60, true", "swarm V0_60, true"})
+  void outages_pageTheTeamOfTheirProject(String engine, boolean hasExporter) throws Exception {
     DockerSite site = new DockerSite(engine);
     Service www = site.add("news", "www", "www:1");
     Service database = site.add("news", "db", "postgres:17");
@@ -59,18 +59,18 @@ class DockerSiteIT {
         "a worker keeps crashing",
         outage("worker", "shop"),
         () -> {
-          worker.isCrashing = true;
+          worker.crashEvery(3);
           site.run(OUTAGE_MINUTES);
-          worker.isCrashing = false;
+          worker.life = 0;
         });
     event(
         site,
         "cAdvisor stops",
         NO_PAGE.and(Expected.reported("containers", OUTAGE_MINUTES)),
         () -> {
-          site.isAgentUp = false;
+          site.machines.get(0).isAgentUp = false;
           site.run(OUTAGE_MINUTES);
-          site.isAgentUp = true;
+          site.machines.get(0).isAgentUp = true;
         });
 
     try (SiteServer server = new SiteServer(site.scrapes, folder)) {
@@ -82,11 +82,11 @@ class DockerSiteIT {
 
   @ParameterizedTest
   @CsvSource({
-    "COMPOSE, worker, docker compose -p shop logs --tail 50 worker",
-    "SWARM_WITHOUT_LABELS, shop-worker, docker service ps --no-trunc shop_worker"
+    "compose V0_60, worker, docker compose -p shop logs --tail 50 worker",
+    "swarm V0_60 unlabelled, shop-worker, docker service ps --no-trunc shop_worker"
   })
   void stoppedService_isCriticalHoursLater_untilItIsRetired(
-      Engine engine, String id, String command) throws Exception {
+      String engine, String id, String command) throws Exception {
     DockerSite site = new DockerSite(engine);
     Service worker = site.add("shop", "worker", "worker:1");
     Service migration = site.add("shop", "migrate", "worker:1");
@@ -119,7 +119,7 @@ class DockerSiteIT {
   @CsvSource({"0, HEALTHY", "1, CRITICAL"})
   void missingService_wasRemoved_onlyIfTheEngineHasNoStoppedContainer(int stopped, Rating rating)
       throws Exception {
-    DockerSite site = new DockerSite(Engine.COMPOSE);
+    DockerSite site = new DockerSite("compose V0_60");
     site.add("shop", "web", "web:1");
     Service console = site.add("shop", "console", "console:1");
     site.others =
@@ -149,7 +149,7 @@ class DockerSiteIT {
   })
   void stoppedService_isAnOutage_unlessOnlyTheMonitoringLacksIt(
       String stopped, String alsoStopped, Rating rating) throws Exception {
-    DockerSite site = new DockerSite(Engine.COMPOSE);
+    DockerSite site = new DockerSite("compose V0_60");
     List<Service> services =
         Stream.of(stopped, "cadvisor").map(name -> site.add("shop", name, "app:1")).toList();
     site.others = out -> out.gauge("up", "job=node,instance=10.0.0.1:9100", 1);
@@ -165,7 +165,7 @@ class DockerSiteIT {
 
   @Test
   void failedHealthCheck_isTheReason_andAnOlderFileIsToldOfTheTemplate() throws Exception {
-    DockerSite site = new DockerSite(Engine.COMPOSE);
+    DockerSite site = new DockerSite("compose V0_60");
     Service web = site.add("My_Shop", "web_1", "web:1");
     site.run(20);
     Instant calm = last(site);
@@ -200,7 +200,7 @@ class DockerSiteIT {
 
   @Test
   void watch_expectsWhatPassedAHealthCheckForDays_butNoAwaitedMigration() throws Exception {
-    DockerSite site = new DockerSite(Engine.COMPOSE);
+    DockerSite site = new DockerSite("compose V0_60");
     site.add("shop", "web", "web:1").dependsOn = "migrate:service_completed_successfully:false";
     Service migration = site.add("shop", "migrate", "web:1");
     site.run(15);
@@ -218,6 +218,114 @@ class DockerSiteIT {
               server.watchedStatus(server.init(calm), List.of(calm, started, last(site))).causes())
           .map(cause -> cause.id() + " " + cause.rating().word())
           .containsExactly("search critical");
+    }
+  }
+
+  /** This cAdvisor runs on the machine or inside Alloy, so it has no container of its own. */
+  @ParameterizedTest
+  @CsvSource({
+    "compose V0_49, NAMELESS, false",
+    "swarm V0_55, ROOT_ONLY, false",
+    "compose ALLOY, NOTHING, false",
+    "compose ALLOY, ROOT_ONLY, true"
+  })
+  void blindAgent_isOneFaultOfMonitoring(String engine, Sight sight, boolean isFromStart)
+      throws Exception {
+    DockerSite site = new DockerSite(engine);
+    Stream.of("web", "worker", "db").forEach(name -> site.add("shop", name, "app:1"));
+    site.machines.get(0).sight = isFromStart ? sight : Sight.FULL;
+    site.run(15);
+    Instant calm = last(site);
+    site.machines.get(0).sight = sight;
+    site.run(7);
+
+    try (SiteServer server = new SiteServer(site.scrapes, folder)) {
+      List<Seen> rounds = server.replay(server.init(calm), calm, site.scrapes.now());
+
+      assertThat(rounds).as(Seen.story(rounds)).noneMatch(one -> one.rating() == Rating.CRITICAL);
+      assertThat(rounds.subList(4, rounds.size()))
+          .allSatisfy(
+              one -> {
+                assertThat(one.rating()).isEqualTo(Rating.UNKNOWN);
+                assertThat(one.causes()).containsExactly("containers");
+                assertThat(one.sentences()).contains("sees no container on cadvisor");
+              });
+    }
+  }
+
+  @Test
+  void emptyMachine_whoseOtherControlGroupsAreSeen_isAnOutage() throws Exception {
+    DockerSite site = new DockerSite("compose ALLOY");
+    Stream.of("web", "worker").forEach(name -> site.add("shop", name, "app:1"));
+    site.run(15);
+    Instant calm = last(site);
+    site.services.forEach(one -> one.runs = false);
+    site.run(7);
+
+    try (SiteServer server = new SiteServer(site.scrapes, folder)) {
+      assertThat(server.status(server.init(calm), last(site)).causes())
+          .map(cause -> cause.id() + " " + cause.rating().word())
+          .containsExactlyInAnyOrder("web critical", "worker critical");
+    }
+  }
+
+  @Test
+  void serviceThatEndedBeforeInit_mayEndAgain_untilItPassesAHealthCheck() throws Exception {
+    DockerSite site = new DockerSite("compose V0_55");
+    site.add("shop", "web", "web:1");
+    Service backup = site.add("shop", "backup", "backup:1");
+    Service search = site.add("shop", "search", "search:1");
+    backup.hasHealthCheck = false;
+    site.run(10);
+    List<Service> both = List.of(backup, search);
+    both.forEach(one -> one.runs = false);
+    site.run(10);
+    Instant calm = last(site);
+    both.forEach(one -> one.runs = true);
+    both.forEach(Service::recreate);
+    site.run(10);
+    Instant running = last(site);
+    both.forEach(one -> one.runs = false);
+    site.run(3);
+    Instant ended = last(site);
+    site.machines.get(0).sight = Sight.NAMELESS;
+    site.run(7);
+
+    try (SiteServer server = new SiteServer(site.scrapes, folder)) {
+      String rules = server.init(calm);
+
+      assertThat(rules).contains("docker_ended: [shop/backup, shop/search]");
+      assertThat(server.status(rules, calm).rating()).isEqualTo(Rating.HEALTHY);
+      assertThat(server.watchedStatus(rules, List.of(calm, running, ended)).causes())
+          .map(Cause::id)
+          .containsExactly("search");
+      String earlier = server.init(running);
+      assertThat(server.update(earlier, ended)).isEqualTo(earlier).doesNotContain("docker_ended");
+      assertThat(server.init(last(site))).as("while it is blind").doesNotContain("shop/web");
+    }
+  }
+
+  @Test
+  void serviceWithAnUnusableName_goesByItsContainer_orIsReported() throws Exception {
+    DockerSite site = new DockerSite("compose V0_55");
+    Service hidden = site.add("shop", "_hidden", "app:1");
+    site.add("shop", "web", "web:1");
+    site.run(15);
+    Instant calm = last(site);
+    hidden.runs = false;
+    site.run(3);
+    Instant stopped = last(site);
+    site.add("team/a", "cart", "cart:1");
+    site.run(1);
+
+    try (SiteServer server = new SiteServer(site.scrapes, folder)) {
+      String rules = server.init(calm);
+
+      assertThat(server.status(rules, stopped).causes())
+          .map(cause -> cause.id() + " " + cause.rating().word())
+          .containsExactly("shop--hidden-1 critical");
+      assertThat(server.status(rules, last(site)).explain())
+          .contains("no component can be named after 'team/a-cart-1'");
     }
   }
 

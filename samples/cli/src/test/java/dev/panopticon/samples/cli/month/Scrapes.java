@@ -21,7 +21,7 @@ final class Scrapes {
 
   /** cAdvisor gives these samples a timestamp, so Prometheus does not mark their end. */
   private static final String WITH_TIMESTAMPS =
-      "container_(last_seen|health_state|memory_working_set_bytes)";
+      "container_(last_seen|health_state|cpu_usage_seconds_total|memory_working_set_bytes)";
 
   private final Instant start =
       Instant.now().truncatedTo(ChronoUnit.DAYS).minus(Duration.ofDays(2));

@@ -138,7 +138,12 @@ final class SiteServer implements AutoCloseable {
   /** Passes a round for each minute to a listener. */
   void replay(String rules, Instant first, Instant last, Consumer<Round> listener)
       throws IOException {
-    Duration step = Duration.ofMinutes(1);
+    replay(rules, first, last, Duration.ofMinutes(1), listener);
+  }
+
+  /** Passes a round for each step to a listener. */
+  void replay(String rules, Instant first, Instant last, Duration step, Consumer<Round> listener)
+      throws IOException {
     Replay replay = source.range(first, last, step);
     Timeline.discovering(load(rules), replay::snapshots, replay::snapshot, step, listener);
   }
