@@ -73,7 +73,9 @@ class DockerExcusesIT {
     /** Its container was started again by hand a minute before. */
     RESTART,
     /** Its container was started again by Docker a minute before. */
-    CRASHED_ONCE
+    CRASHED_ONCE,
+    /** A release follows a minute after such a crash. */
+    HOTFIX
   }
 
   private record Cell(Excuse excuse, Fault fault, Service service) {}
@@ -104,7 +106,7 @@ class DockerExcusesIT {
     site.run(5);
     with(cells, Excuse.YOUNG).forEach(Service::recreate);
     with(cells, Excuse.RESTART).forEach(site.isSwarm() ? Service::recreate : Service::restart);
-    with(cells, Excuse.CRASHED_ONCE).forEach(Service::crash);
+    with(cells, Excuse.CRASHED_ONCE, Excuse.HOTFIX).forEach(Service::crash);
     List<Service> migrations = new ArrayList<>();
     for (Service one : with(cells, Excuse.MIGRATION)) {
       Service migration = site.add(one.project, one.name + "-schema", "app:2");
@@ -114,7 +116,7 @@ class DockerExcusesIT {
     site.run(1);
 
     Instant onset = site.scrapes.now();
-    List<Service> replaced = with(cells, Excuse.RELEASE, Excuse.DRAIN, Excuse.MIGRATION);
+    List<Service> replaced = with(cells, Excuse.RELEASE, Excuse.DRAIN, Excuse.MIGRATION, Excuse.HOTFIX);
     replaced.forEach(one -> one.runs = false);
     begin(cells.stream().filter(one -> !replaced.contains(one.service())));
     site.run(1);
