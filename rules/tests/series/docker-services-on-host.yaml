@@ -36,6 +36,10 @@ tests:
       'container_last_seen{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1",container_label_com_docker_compose_project="shop",container_label_com_docker_compose_service="web",container_label_restartcount="1"}': _x39 1170+30x1
       'container_start_time_seconds{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1",container_label_com_docker_compose_project="shop",container_label_com_docker_compose_service="web",container_label_restartcount="1"}': _x39 0x1
       'container_cpu_usage_seconds_total{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1",container_label_com_docker_compose_project="shop",container_label_com_docker_compose_service="web",container_label_restartcount="1",cpu="total"}': _x39 1+3x1
+      'container_memory_working_set_bytes{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1"}': 990x38
+      'container_spec_memory_limit_bytes{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1"}': 1000x38 stale
+      'container_memory_working_set_bytes{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1",container_label_restartcount="1"}': _x39 100x1
+      'container_spec_memory_limit_bytes{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1",container_label_restartcount="1"}': _x39 1000x1
     expect: { web: healthy }
   it reports only the machine:
     series:

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.lint;
 
+import dev.panopticon.rules.internal.inventory.DockerQuestions;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.parameter.ParameterValues;
 import dev.panopticon.rules.internal.loader.source.ExtendedFile;
@@ -37,6 +38,7 @@ record ParameterLint(LintedCluster cluster) {
             component.parameters().clusterFiles().contains(given.key().place().source());
         (isInCluster ? inCluster : used).addWords(given.value());
       }
+      used.addNames(Set.of(DockerQuestions.ENDED)); // Discovery reads it.
       Mapping parameters = component.source().map().section("parameters");
       if ((cluster.isOfFamily(component) && component.source().bases().size() > 1)
           || mayHaveNoInstance(component)) {

@@ -176,6 +176,7 @@ final class PackChanges {
       List<ClusterStatus> statuses,
       List<Expectation> expected) {
     List<PackCheck> checks = checks(rules);
+    checks.addAll(checksOfTemplates(checks));
     Set<Query> ofOriginals =
         checks.stream()
             .filter(one -> one.released().isOriginal())
@@ -322,6 +323,16 @@ final class PackChanges {
             .filter(seen::add)
             .flatMap(id -> rules.cluster().component(id).stream())
             .anyMatch(other -> reaches(other, ids, seen));
+  }
+
+  /** Returns the checks that a template keeps for its own component, which is not loaded. */
+  private List<PackCheck> checksOfTemplates(List<PackCheck> loaded) {
+    Set<String> paths = new HashSet<>();
+    for (Component one : rules.cluster().components()) {
+      one.checks().forEach(check -> paths.add(one.id() + "/" + check.id()));
+    }
+    loaded.forEach(one -> paths.remove(one.path()));
+    return checks(declared).stream().filter(one -> paths.contains(one.path())).toList();
   }
 
   private static List<PackCheck> checks(LoadedCluster of) {

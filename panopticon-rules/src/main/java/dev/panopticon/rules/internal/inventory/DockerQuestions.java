@@ -16,6 +16,9 @@ import java.util.TreeMap;
  * @param ended the {@linkplain DockerService#path paths} of the services that may end
  */
 public record DockerQuestions(List<String> jobs, List<LabelMatcher> where, List<String> ended) {
+  /** The parameter of the template that lists the services that may end. */
+  public static final String ENDED = "docker_ended";
+
   private static final String LAST_SEEN = "container_last_seen";
 
   /** Returns the queries of every round. */

@@ -151,7 +151,7 @@ public record WorkloadRules(
           "the template for Docker must be the only one for workloads; rate the others in a second cluster file");
     }
     return template.map(
-        one -> new DockerQuestions(containerJobs(one), where, list(one, "docker_ended")));
+        one -> new DockerQuestions(containerJobs(one), where, list(one, DockerQuestions.ENDED)));
   }
 
   private static List<String> containerJobs(LoadedComponent template) {

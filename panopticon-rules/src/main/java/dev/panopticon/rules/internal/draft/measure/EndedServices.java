@@ -16,8 +16,6 @@ import java.util.TreeMap;
 
 /** Finds the services of Docker that discovery would expect, although they have already ended. */
 final class EndedServices {
-  private static final String PARAMETER = "docker_ended";
-
   /** An update replaces a container sooner, and Docker restarts one that has crashed. */
   private static final int MAX_PAUSE_SECONDS = 60;
 
@@ -26,11 +24,12 @@ final class EndedServices {
   static Draft add(ServerQueries server, Draft draft) {
     return draft.map(
         part -> {
-          List<String> ended = part.declares(PARAMETER) ? find(server, part) : List.of();
+          List<String> ended =
+              part.declares(DockerQuestions.ENDED) ? find(server, part) : List.of();
           return ended.isEmpty()
               ? part
               : part.withParameter(
-                  PARAMETER,
+                  DockerQuestions.ENDED,
                   Value.list(ended).because("these had ended; remove any that should run"));
         });
   }
