@@ -156,13 +156,15 @@ checks:
     means: pods
     unit: starts
     # Ours: no container has lived for a minute in the last two minutes, or for three in the last six. Docker pauses before it
-    # starts a container that has failed at once, so most scrapes miss that, and one short life is enough while none runs.
+    # starts a container that has failed at once, so most scrapes miss that, and one short life is enough while none runs
+    # and cAdvisor sees others.
     query: >-
       (resets((time() / 3 - max(container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}))[2m:15s]) >= 2
       or max(sum by (instance, id, cpu) (resets(container_cpu_usage_seconds_total{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}[4m]) + 1)) - 1 >= 3
       or resets((group(container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}) or 0 * count(up{job=~"${container_job}"}))[2m:15s])
       > (group(container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}) or 0 * count(up{job=~"${container_job}"}))
-      and count_over_time(group(container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"})[2m:15s]) <= 4)
+      and count_over_time(group(container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"})[2m:15s]) <= 4
+      and on () (container_start_time_seconds{job=~"${container_job}",name!=""} and on (instance) last_over_time(container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}[2m])))
       unless on () max_over_time((time() - container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}
       unless (container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"} and on (instance) up{job=~"${container_job}"} offset 1m == 1
       unless container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"} offset 1m)

@@ -75,3 +75,9 @@ tests:
       'container_last_seen{job="cadvisor",instance="a:8080",id="/system.slice/cron.service"}': 0+30x40
       'container_start_time_seconds{job="cadvisor",instance="a:8080",id="/system.slice/cron.service"}': 0x40
     expect: { web/containers: critical, docker-services/sight: healthy }
+  one of three machines has never had a container with a name:
+    series:
+      'up{job="cadvisor",instance="b:8080"}': 1x40
+      'up{job="cadvisor",instance="c:8080"}': 1x40
+      'container_last_seen{job="cadvisor",instance="c:8080",id="/13",name="other"}': 0+30x40
+    expect: { web/containers: healthy, docker-services/sight: warning }

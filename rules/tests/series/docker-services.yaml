@@ -56,8 +56,13 @@ tests:
     series: { container_cpu_usage_seconds_total: 0+3x154 1 4 1 4 7 10 }
     expect: { web/container-restarts: healthy, web/container-crashes: healthy }
   the container fails at once, and only one scrape has seen it since:
-    series: { container_start_time_seconds: 0x155 stale _ 0 stale }
+    series:
+      'container_start_time_seconds{id="/11"}': 0x155 stale _ 0 stale
+      'container_start_time_seconds{job="cadvisor",instance="a:8080",id="/1",name="cadvisor"}': 0x160
     expect: { web/container-crashes: critical }
+  cAdvisor stops soon after the container has come back:
+    series: { container_start_time_seconds: 0x150 stale _x5 0 stale, up: 1x157 0x2 }
+    expect: { web/container-crashes: healthy }
   the container is replaced after a pause:
     series: { container_start_time_seconds: 0x155 stale _ _ 4770x1 }
     expect: { web/container-crashes: healthy }
