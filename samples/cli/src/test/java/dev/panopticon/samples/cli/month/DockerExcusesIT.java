@@ -116,7 +116,8 @@ class DockerExcusesIT {
     site.run(1);
 
     Instant onset = site.scrapes.now();
-    List<Service> replaced = with(cells, Excuse.RELEASE, Excuse.DRAIN, Excuse.MIGRATION, Excuse.HOTFIX);
+    List<Service> replaced =
+        with(cells, Excuse.RELEASE, Excuse.DRAIN, Excuse.MIGRATION, Excuse.HOTFIX);
     replaced.forEach(one -> one.runs = false);
     begin(cells.stream().filter(one -> !replaced.contains(one.service())));
     site.run(1);
@@ -180,13 +181,20 @@ class DockerExcusesIT {
       Duration elapsed = Duration.between(onset, round.status().at());
       boolean isSound = fault == Fault.NONE || elapsed.isNegative();
       if (isSound && troubled(round).anyMatch(id::equals)) {
-        return Optional.of("raises an alarm at " + elapsed);
+        return Optional.of("raises an alarm at %s: %s".formatted(elapsed, checks(round, id)));
       }
       if (!isSound && !round.status().at().isBefore(due) && !pages(round, id)) {
-        return Optional.of("does not page at " + elapsed);
+        return Optional.of("does not page at %s: %s".formatted(elapsed, checks(round, id)));
       }
     }
     return Optional.empty();
+  }
+
+  private static List<String> checks(Round round, String id) {
+    return round.status().component(id).stream()
+        .flatMap(one -> one.troubled().stream())
+        .map(one -> one.check().id() + " " + one.rating().word())
+        .toList();
   }
 
   private static Stream<String> troubled(Round round) {
