@@ -164,7 +164,7 @@ checks:
       or resets((group(container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}) or 0 * count(up{job=~"${container_job}"}))[2m:15s])
       > (group(container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}) or 0 * count(up{job=~"${container_job}"}))
       and count_over_time(group(container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"})[2m:15s]) <= 4
-      and on () (container_start_time_seconds{job=~"${container_job}",name!=""} and on (instance) last_over_time(container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}[2m])))
+      and on () (container_start_time_seconds{job=~"${container_job}",name!=""} and on (instance) last_over_time(container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}[3m])))
       unless on () max_over_time((time() - container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}
       unless (container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"} and on (instance) up{job=~"${container_job}"} offset 1m == 1
       unless container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"} offset 1m)

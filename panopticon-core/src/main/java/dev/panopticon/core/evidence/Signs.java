@@ -71,6 +71,11 @@ public final class Signs {
     return check.meaning() == Meaning.PODS && reads(check, "container_last_seen");
   }
 
+  /** Returns whether a check rates if containers run or are healthy now, whatever its ranges. */
+  public static boolean isStateOfContainers(Check check) {
+    return isOfContainers(check) || reads(check, "container_health_state");
+  }
+
   private static boolean reads(Check check, String partOfName) {
     return check.queries().stream()
         .anyMatch(query -> QueryFacts.of(query.text()).readsNameWith(partOfName));

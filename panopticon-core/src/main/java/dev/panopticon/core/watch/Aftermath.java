@@ -51,7 +51,9 @@ record Aftermath(TrackerState before, Cluster cluster, Instant at) {
           && mayHavePaused(subject, check.check(), memory);
     }
     // An instance that is down is down now, even if the excuses in its query read the past.
-    if (check.rating().isHealthy() || Signs.isLiveness(check.check())) {
+    if (check.rating().isHealthy()
+        || Signs.isLiveness(check.check())
+        || Signs.isStateOfContainers(check.check())) {
       return false;
     }
     Duration range = Signs.shortestRange(check.check());

@@ -254,6 +254,27 @@ class DockerSiteIT {
   }
 
   @Test
+  void containerThatStopsCrashing_butStaysUnhealthy_pagesAgain() throws Exception {
+    DockerSite site = new DockerSite("compose V0_55");
+    Service web = site.add("shop", "web", "web:1");
+    site.run(7);
+    Instant calm = last(site);
+    web.crashEvery(40);
+    site.run(3);
+    web.life = 0;
+    web.isHealthy = false;
+    site.run(4);
+
+    try (SiteServer server = new SiteServer(site.scrapes, folder)) {
+      List<Seen> rounds = server.replay(server.init(calm), calm, site.scrapes.now());
+
+      assertThat(rounds.get(rounds.size() - 1).faults())
+          .as(Seen.story(rounds))
+          .contains("web/container-health critical");
+    }
+  }
+
+  @Test
   void emptyMachine_whoseOtherControlGroupsAreSeen_isAnOutage() throws Exception {
     DockerSite site = new DockerSite("compose ALLOY");
     Stream.of("web", "worker").forEach(name -> site.add("shop", name, "app:1"));
