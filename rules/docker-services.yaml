@@ -66,7 +66,7 @@ reasons:
   container-health:
     query: >-
       container_health_state{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"} == 0
-      and on (instance, id) container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"} < time() - 60
+      and on (instance, id, container_label_restartcount) container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"} < time() - 60
       and (container_health_state{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"} and on (instance) container_health_state{job=~"${container_job}"} == -1
       or max_over_time(container_health_state{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}[27h:5m]) == 1
       unless on (instance, id) resets(container_cpu_usage_seconds_total{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}[27h:5m]) > 0)
@@ -189,7 +189,7 @@ checks:
       or container_health_state{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"} and on (instance) container_health_state{job=~"${container_job}"} == -1
       or container_health_state{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"} and max_over_time(container_health_state{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}[27h:5m]) == 1
       unless on (instance, id) resets(container_cpu_usage_seconds_total{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}[27h:5m]) > 0)
-      and on (instance, id) container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}
+      and on (instance, id, container_label_restartcount) container_start_time_seconds{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}
     by: [host, name]
     fold: max
     voters: 0

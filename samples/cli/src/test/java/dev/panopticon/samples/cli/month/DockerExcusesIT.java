@@ -89,7 +89,7 @@ class DockerExcusesIT {
   @ParameterizedTest
   @MethodSource("engines")
   void fault_underAnyExcuse_pagesInTime(String engine) throws Exception {
-    TestSize.skipUnlessFullOr(engine, "compose V0_55", "compose ALLOY unlabelled", "swarm V0_49");
+    TestSize.skipUnlessFullOr(engine, "compose ALLOY", "swarm V0_49 unlabelled");
     DockerSite site = new DockerSite(engine);
     Machine drained = site.isSwarm() ? site.addMachine("second:8080") : site.machines.get(0);
     List<Cell> cells = new ArrayList<>();

@@ -12,6 +12,7 @@ import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.samples.cli.month.DockerSite.Service;
 import dev.panopticon.samples.cli.month.DockerSite.Sight;
+import dev.panopticon.testing.TestSize;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -231,6 +232,7 @@ class DockerSiteIT {
   })
   void blindAgent_isOneFaultOfMonitoring(String engine, Sight sight, boolean isFromStart)
       throws Exception {
+    TestSize.skipUnlessFullOr(sight.name(), "ROOT_ONLY");
     DockerSite site = new DockerSite(engine);
     Stream.of("web", "worker", "db").forEach(name -> site.add("shop", name, "app:1"));
     site.machines.get(0).sight = isFromStart ? sight : Sight.FULL;
