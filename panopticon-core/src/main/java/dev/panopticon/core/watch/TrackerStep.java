@@ -52,11 +52,10 @@ final class TrackerStep {
     forget();
     int remarksBefore = remarks.size();
     ScrapeTargets targets = new ScrapeTargets(cluster, snapshot);
-    BiFunction<Component, CheckStatus, CheckStatus> inEffect =
-        (component, raw) -> hold(component, raw, snapshot, targets);
+
     StuckPods pods = new StuckPods(snapshot, cluster.coverage());
     BiFunction<Component, CheckStatus, CheckStatus> hold =
-        (component, raw) -> hold(component, withoutExcuse(component, raw, pods));
+        (component, raw) -> hold(component, withoutExcuse(component, raw, pods), snapshot, targets);
     ClusterStatus status;
     do {
       remarks.subList(remarksBefore, remarks.size()).clear();
@@ -64,8 +63,6 @@ final class TrackerStep {
       status =
           withFaults(
               nodes.isEmpty()
-                  ? cluster.evaluate(snapshot, inEffect)
-                  : cluster.evaluate(snapshot, nodes).withChecks(inEffect));
                   ? cluster.evaluate(snapshot, hold)
                   : cluster.evaluate(snapshot, nodes).withChecks(hold));
     } while (confirm(status));
@@ -256,8 +253,6 @@ final class TrackerStep {
     return component.checks().stream().map(Check::id).anyMatch(check::equals);
   }
 
-  private CheckStatus hold(
-      Component component, CheckStatus raw, Snapshot snapshot, ScrapeTargets targets) {
   /** Stuck pods end the wait of their check, and a pause between two crashes is no repair. */
   private CheckStatus withoutExcuse(Component component, CheckStatus raw, StuckPods pods) {
     Subject subject = Subject.check(component.id(), raw.check().id());
@@ -267,11 +262,15 @@ final class TrackerStep {
     return raw.rating() != Rating.CRITICAL
             && rating(before.subjects().get(subject)) == Rating.CRITICAL
             && pods.areBetweenCrashes(raw)
-        ? raw.held(Rating.CRITICAL, CheckStatus.Evidence.PROVED, "held at critical because its pods have only just crashed")
+        ? raw.held(
+            Rating.CRITICAL,
+            CheckStatus.Evidence.PROVED,
+            "held at critical because its pods have only just crashed")
         : raw;
   }
 
-  private CheckStatus hold(Component component, CheckStatus raw) {
+  private CheckStatus hold(
+      Component component, CheckStatus raw, Snapshot snapshot, ScrapeTargets targets) {
     Subject subject = Subject.check(component.id(), raw.check().id());
     CheckMemory memory = before.checks().get(subject);
     Tracked tracked = before.subjects().get(subject);

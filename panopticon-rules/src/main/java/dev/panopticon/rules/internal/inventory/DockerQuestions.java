@@ -13,8 +13,12 @@ import java.util.TreeMap;
  * The queries about the containers of a site.
  *
  * @param jobs the jobs of cAdvisor
+ * @param ended the {@linkplain DockerService#path paths} of the services that may end
  */
-public record DockerQuestions(List<String> jobs, List<LabelMatcher> where) {
+public record DockerQuestions(List<String> jobs, List<LabelMatcher> where, List<String> ended) {
+  /** The parameter of the template that lists the services that may end. */
+  public static final String ENDED = "docker_ended";
+
   private static final String LAST_SEEN = "container_last_seen";
 
   /** Returns the queries of every round. */
@@ -22,7 +26,8 @@ public record DockerQuestions(List<String> jobs, List<LabelMatcher> where) {
     return List.of(lastSeen(), health(), engines());
   }
 
-  Query lastSeen() {
+  /** Returns the query for when each container of the last minutes was seen. */
+  public Query lastSeen() {
     return byContainer("max", containers(LAST_SEEN));
   }
 
@@ -44,7 +49,7 @@ public record DockerQuestions(List<String> jobs, List<LabelMatcher> where) {
    * Returns the queries for when each container was last seen after running long enough to be
    * expected.
    */
-  Map<Duration, Query> past() {
+  public Map<Duration, Query> past() {
     Map<Duration, Query> all = new TreeMap<>();
     for (DockerService.Form form : DockerService.Form.values()) {
       all.computeIfAbsent(form.minAge(), this::lastSeenAtAge);

@@ -145,7 +145,9 @@ final class Site {
     while (workload.readyPods() > workload.replicas || workload.updatedPods() > workload.replicas) {
       pods.remove(pods.get(0).version == workload.version ? pods.size() - 1 : 0);
     }
-    while (!workload.isRefused && workload.updatedPods() < workload.replicas && pods.size() <= workload.replicas) {
+    while (!workload.isRefused
+        && workload.updatedPods() < workload.replicas
+        && pods.size() <= workload.replicas) {
       pods.add(newPod(workload));
     }
     for (Pod pod : pods) {
