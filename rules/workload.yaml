@@ -224,6 +224,16 @@ checks:
         or label_replace(kube_endpoint_address_available{namespace="${workload_namespace}"} == 0
         and on (namespace, endpoint) max_over_time(kube_endpoint_address_available{namespace="${workload_namespace}"}[1h]) > 0,
         "workload", "$1", "endpoint", "(.+)")))
+    # After that hour, a fault stays for as long as no Service leads to the workload, and some Service is empty.
+    listed-by: >-
+      group by (namespace, workload) (label_replace(kube_deployment_spec_replicas{namespace="${workload_namespace}"} > 0, "workload", "$1", "deployment", "(.+)")
+      or label_replace(kube_statefulset_replicas{namespace="${workload_namespace}"} > 0, "workload", "$1", "statefulset", "(.+)"))
+      unless on (namespace, workload) (label_replace(label_replace(kube_endpointslice_endpoints{namespace="${workload_namespace}"}, "pod", "$1", "targetref_name", "(.+)")
+      or label_replace(kube_pod_info{namespace="${workload_namespace}"}, "ip", "$1", "pod_ip", "(.+)") and on (ip) kube_endpoint_address{namespace="${workload_namespace}"},
+      "workload", "$1", "pod", "(.+?)-([a-z0-9]{6,10}-[a-z0-9]{5}|[0-9]+)")
+      or label_replace(kube_endpoint_address_available{namespace="${workload_namespace}"} > 0, "workload", "$1", "endpoint", "(.+)"))
+      and on (namespace) (kube_endpointslice_info{namespace="${workload_namespace}"} unless on (endpointslice) kube_endpointslice_endpoints{namespace="${workload_namespace}"}
+      or kube_endpoint_info{namespace="${workload_namespace}"} unless on (endpoint) (kube_endpoint_address{namespace="${workload_namespace}"} or kube_endpoint_address_available{namespace="${workload_namespace}"} > 0))
     by: [namespace, workload]
     join-on: [namespace, workload]
     voters: 0

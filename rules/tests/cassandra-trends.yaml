@@ -4,6 +4,8 @@ rules: ../cassandra-trends.yaml
 interval: 30s
 samples: |
   up{job="cassandra",instance="c1:9500"} 1
+  up{job="cassandra",instance="c2:9500"} 1
+  up{job="cassandra",instance="c3:9500"} 1
 tests:
   all is well:
     parameters: &usual { cassandra_nodes: 3 }

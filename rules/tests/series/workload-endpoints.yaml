@@ -74,3 +74,12 @@ tests:
     series:
       'kube_endpoint_address_available{job="kube-state-metrics",instance="state:8080",namespace="shop",endpoint="cart"}': 0x40
     expect: { cart/endpoints: healthy }
+  a Service stays without endpoints for over an hour, and is then repaired:
+    interval: 5m
+    series:
+      'kube_endpointslice_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="basket-b7x2k"}': 1x40
+      'kube_endpointslice_endpoints{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="basket-b7x2k",targetref_name="cart-5d9c7b8f6d-x2k4p"}': 1x2 stale _x26 1x10
+    steps:
+      - { at: 25m, expect: { cart/endpoints: critical } }
+      - { at: 2h, expect: { cart/endpoints: critical, db/endpoints: healthy } }
+      - { at: 2h35m, expect: { cart/endpoints: healthy } }

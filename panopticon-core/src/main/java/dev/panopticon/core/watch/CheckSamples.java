@@ -71,7 +71,10 @@ final class CheckSamples {
             : old.downAt().filter(at -> now.isAfter(at) && !hasPassed(MAX_REFILL, at)));
   }
 
-  /** Returns whether a query with a range may be empty, because its target has just returned. */
+  /**
+   * Returns whether a query with a range may still be affected by a time in which its target was
+   * down.
+   */
   boolean isRefilling(SampleOrigin origin) {
     Duration range = facts(origin.query()).longest();
     return !range.isZero()

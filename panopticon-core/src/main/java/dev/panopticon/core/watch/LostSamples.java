@@ -3,6 +3,7 @@ package dev.panopticon.core.watch;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.watch.ScrapeTargets.Scrape;
@@ -82,7 +83,7 @@ record LostSamples(CheckStatus raw, CheckSamples samples) {
     };
   }
 
-  /** Rates fade when their target is down, and {@code absent} stands in for what it reported. */
+  /** While a target is down, its rates fade, and a fallback or {@code absent} stands in for it. */
   private boolean isOnlyBetterForLoss(VoterStatus now, Rating last, SampleOrigin origin) {
     if (now.vote() == Vote.SILENT) {
       return raw.check().requests().isEmpty(); // an instance that is down fails no requests
@@ -94,12 +95,15 @@ record LostSamples(CheckStatus raw, CheckSamples samples) {
     String instance = now.instances().get(origin.query());
     if (instance == null) {
       return scrape.cannotAnswer()
+          || samples.isListed(now.voter()).orElse(false)
           || (!samples.hasSamples(origin)
               && (scrape == Scrape.MAYBE_DOWN || samples.isLasting(origin.query())));
     }
-    return instance.equals(origin.instance())
-        && scrape == Scrape.DOWN
-        && !samples.facts(origin.query()).ranges().isEmpty();
+    boolean isComputed = samples.facts(origin.query()).form() != QueryFacts.Form.SELECTOR;
+    // A rate is also too low while the gap is at the start of its range.
+    boolean isTooMild =
+        now.provesFault() && samples.isRefilling(origin) && raw.check().requests().isEmpty();
+    return instance.equals(origin.instance()) && isComputed && (scrape == Scrape.DOWN || isTooMild);
   }
 
   private CheckStatus withKept(Map<String, Rating> kept, Rating inEffect) {

@@ -5,7 +5,9 @@ import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.internal.lazy.Memoized;
 import dev.panopticon.core.internal.promql.QueryFacts;
+import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
@@ -16,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,6 +31,7 @@ final class ScrapeTargets {
   private final Snapshot snapshot;
   private final Map<List<Object>, Targets> known = new HashMap<>();
   private final Map<Set<String>, Targets> ofCluster = new HashMap<>();
+  private final Supplier<Targets> stateMetrics = new Memoized<>(this::readStateMetrics);
 
   /** The state of the target that a sample came from. */
   enum Scrape {
@@ -101,8 +105,35 @@ final class ScrapeTargets {
   }
 
   private Targets targets(Component component, Input input) {
-    Set<String> jobs = jobs(input.alternatives());
-    return known.computeIfAbsent(List.of(component.id(), jobs), key -> read(component, jobs));
+    Set<String> named = jobs(input.alternatives());
+    boolean isOfKubernetes =
+        named.isEmpty()
+            && facts(input.alternatives().get(0)).metrics().stream()
+                .anyMatch(ScrapeTargets::isStateMetric);
+    if (isOfKubernetes) {
+      return stateMetrics.get();
+    }
+    return known.computeIfAbsent(List.of(component.id(), named), key -> read(component, named));
+  }
+
+  /** The checks of a workload read kube-state-metrics without naming its job, as others do. */
+  private Targets readStateMetrics() {
+    Set<String> jobs =
+        jobs(
+            cluster.components().stream()
+                .flatMap(one -> one.checks().stream())
+                .flatMap(one -> queries(one).stream())
+                .filter(one -> isStateMetric(facts(one).selectedMetric()))
+                .toList());
+    return read(jobs.isEmpty() ? List.of() : lists(cluster.components().stream(), jobs));
+  }
+
+  private static boolean isStateMetric(String name) {
+    return name.startsWith(Conventions.STATE_METRICS);
+  }
+
+  private static QueryFacts facts(Query query) {
+    return QueryFacts.of(query.text());
   }
 
   /** A component's own checks come first, because several components can share one job. */
@@ -128,7 +159,7 @@ final class ScrapeTargets {
   private static Set<String> jobs(List<Query> queries) {
     Set<String> jobs = new HashSet<>();
     for (Query query : queries) {
-      QueryFacts facts = QueryFacts.of(query.text()).withoutExcuse();
+      QueryFacts facts = facts(query).withoutExcuse();
       jobs.addAll(facts.derived(Jobs.class, () -> Jobs.of(facts)).names());
     }
     return jobs;
@@ -156,6 +187,6 @@ final class ScrapeTargets {
   }
 
   private static boolean isOneIfUp(Check list, Query query) {
-    return Signs.readsTargets(list) || QueryFacts.of(query.text()).selectedMetric().endsWith("_up");
+    return Signs.readsTargets(list) || facts(query).selectedMetric().endsWith("_up");
   }
 }

@@ -111,7 +111,7 @@ final class CheckKeys {
             "listed-by",
             Notation.PROMQL,
             "A query with a series for each voter that exists, such as each claim of a volume. In a "
-                + "watch, a failing voter that loses its samples keeps its vote for as long as this "
+                + "watch, a failing voter that loses the samples of a query keeps its vote for as long as this "
                 + "query lists it."),
         Key.optional(
             "hover",
