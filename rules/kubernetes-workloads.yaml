@@ -201,7 +201,7 @@ checks:
       total: kubelet_volume_stats_capacity_bytes{job="${kubernetes_kubelet_job}"}
       used: kubelet_volume_stats_used_bytes{job="${kubernetes_kubelet_job}"}
       read_only: kube_persistentvolumeclaim_access_mode{job="${kubernetes_state_job}",access_mode="ReadOnlyMany"}
-    listed-by: kube_persistentvolumeclaim_access_mode{job="${kubernetes_state_job}"}
+    listed-by: kube_pod_spec_volumes_persistentvolumeclaims_info{job="${kubernetes_state_job}"}
     by: [namespace, persistentvolumeclaim]
     fold: min
     suppress: { PAN-090: every node that mounts a volume reports the same size }
@@ -223,7 +223,7 @@ checks:
       total: kubelet_volume_stats_inodes{job="${kubernetes_kubelet_job}"}
       used: kubelet_volume_stats_inodes_used{job="${kubernetes_kubelet_job}"}
       read_only: kube_persistentvolumeclaim_access_mode{job="${kubernetes_state_job}",access_mode="ReadOnlyMany"}
-    listed-by: kube_persistentvolumeclaim_access_mode{job="${kubernetes_state_job}"}
+    listed-by: kube_pod_spec_volumes_persistentvolumeclaims_info{job="${kubernetes_state_job}"}
     by: [namespace, persistentvolumeclaim]
     fold: min
     suppress: { PAN-090: every node that mounts a volume reports the same size }

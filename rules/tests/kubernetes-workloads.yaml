@@ -197,13 +197,16 @@ tests:
       - { at: 1m, set: { 'kubelet_volume_stats_available_bytes{persistentvolumeclaim="data-db-0"}': 0, 'kubelet_volume_stats_inodes_free{persistentvolumeclaim="data-db-0"}': 0 }, expect: { cluster: healthy } }
       - { at: 5m59s, expect: { cluster: healthy } }
       - { at: 6m, expect: { kubernetes-workloads/volumes: critical, kubernetes-workloads/inodes: critical } }
-  a full volume is not measured for a while, and is then deleted:
+  a full volume is not measured for a while, and then its pod is removed:
+    add:
+      'kube_pod_spec_volumes_persistentvolumeclaims_info{job="kube-state-metrics",instance="10.4.0.9:8080",namespace="shop",pod="db-0",persistentvolumeclaim="data-db-0"}': 1
+      'kube_pod_spec_volumes_persistentvolumeclaims_info{job="kube-state-metrics",instance="10.4.0.9:8080",namespace="shop",pod="db-1",persistentvolumeclaim="data-db-1"}': 1
     set: { 'kubelet_volume_stats_available_bytes{persistentvolumeclaim="data-db-0"}': 0 }
     steps:
       - { at: 1m, expect: { kubernetes-workloads/volumes: critical } }
       - { at: 2m, remove: 'kubelet_volume_stats_available_bytes{persistentvolumeclaim="data-db-0"}', expect: { kubernetes-workloads/volumes: critical } }
       - { at: 30m, expect: { kubernetes-workloads/volumes: critical } }
-      - { at: 31m, remove: 'kube_persistentvolumeclaim_access_mode{persistentvolumeclaim="data-db-0"}', expect: { kubernetes-workloads/volumes: healthy } }
+      - { at: 31m, remove: 'kube_pod_spec_volumes_persistentvolumeclaims_info{persistentvolumeclaim="data-db-0"}', expect: { kubernetes-workloads/volumes: healthy } }
   a deployment whose only pod is available, although its condition says otherwise:
     set: { 'kube_deployment_spec_replicas{deployment="web"}': 1, 'kube_deployment_status_replicas_available{deployment="web"}': 1, 'kube_deployment_status_replicas_updated{deployment="web"}': 1, 'kube_deployment_status_condition{deployment="web",condition="Available",status="true"}': 0 }
     expect: { kubernetes-workloads/deployments: healthy }

@@ -45,7 +45,7 @@ class CoreArchitectureTest {
       insight text promql sample rating machine check evidence node cluster
       incident text rating check evidence node cluster insight
       message text rating check evidence node cluster insight incident
-      watch message text promql sample rating machine traffic check plan evidence node cluster insight incident
+      watch message lazy text promql sample rating machine traffic check plan evidence node cluster insight incident
       """
           .lines()
           .map(line -> List.of(line.split(" ", -1)))
