@@ -243,7 +243,7 @@ checks:
       limit: container_spec_memory_limit_bytes{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}    # 0: none
       used: container_memory_working_set_bytes{job=~"${container_job}",name=~"(${docker_containers})([.].+)?"}
     by: [host, name]
-    join-on: [instance, name, id, container_label_restartcount]    # the usage of an earlier start stays for 5 minutes
+    join-on: [instance, name, id]    # a container that is created again keeps its name
     voters: 0
     absent: 0
     value: used

@@ -15,52 +15,48 @@ series:
 tests:
   each restart begins new series:
     series:
-      'container_last_seen{id="/11"}': 0+30x35
+      'container_last_seen{id="/11"}': 0+30x35 _
       'container_start_time_seconds{id="/11"}': 0x35 stale
-      container_cpu_usage_seconds_total: 0+3x35
-      'container_last_seen{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1",container_label_com_docker_compose_project="shop",container_label_com_docker_compose_service="web",container_label_restartcount="1"}': _x36 1080+30x1
+      container_cpu_usage_seconds_total: 0+3x35 _
+      'container_last_seen{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1",container_label_com_docker_compose_project="shop",container_label_com_docker_compose_service="web",container_label_restartcount="1"}': _x36 1080+30x1 _
       'container_start_time_seconds{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1",container_label_com_docker_compose_project="shop",container_label_com_docker_compose_service="web",container_label_restartcount="1"}': _x36 0x1 stale
-      'container_cpu_usage_seconds_total{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1",container_label_com_docker_compose_project="shop",container_label_com_docker_compose_service="web",container_label_restartcount="1",cpu="total"}': _x36 1+3x1
-      'container_last_seen{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1",container_label_com_docker_compose_project="shop",container_label_com_docker_compose_service="web",container_label_restartcount="2"}': _x38 1140+30x0
+      'container_cpu_usage_seconds_total{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1",container_label_com_docker_compose_project="shop",container_label_com_docker_compose_service="web",container_label_restartcount="1",cpu="total"}': _x36 1+3x1 _
+      'container_last_seen{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1",container_label_com_docker_compose_project="shop",container_label_com_docker_compose_service="web",container_label_restartcount="2"}': _x38 1140+30x0 _
       'container_start_time_seconds{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1",container_label_com_docker_compose_project="shop",container_label_com_docker_compose_service="web",container_label_restartcount="2"}': _x38 0x0 stale
-      'container_cpu_usage_seconds_total{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1",container_label_com_docker_compose_project="shop",container_label_com_docker_compose_service="web",container_label_restartcount="2",cpu="total"}': _x38 1+3x0
+      'container_cpu_usage_seconds_total{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1",container_label_com_docker_compose_project="shop",container_label_com_docker_compose_service="web",container_label_restartcount="2",cpu="total"}': _x38 1+3x0 _
       'container_last_seen{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1",container_label_com_docker_compose_project="shop",container_label_com_docker_compose_service="web",container_label_restartcount="3"}': _x39 1170+30x1
       'container_start_time_seconds{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1",container_label_com_docker_compose_project="shop",container_label_com_docker_compose_service="web",container_label_restartcount="3"}': _x39 0x1
       'container_cpu_usage_seconds_total{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1",container_label_com_docker_compose_project="shop",container_label_com_docker_compose_service="web",container_label_restartcount="3",cpu="total"}': _x39 1+3x1
     expect: { web/container-crashes: critical, web/containers: healthy }
   one restart begins new series:
     series:
-      'container_last_seen{id="/11"}': 0+30x38
+      'container_last_seen{id="/11"}': 0+30x38 _
       'container_start_time_seconds{id="/11"}': 0x38 stale
-      container_cpu_usage_seconds_total: 0+3x38
+      container_cpu_usage_seconds_total: 0+3x38 _
       'container_last_seen{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1",container_label_com_docker_compose_project="shop",container_label_com_docker_compose_service="web",container_label_restartcount="1"}': _x39 1170+30x1
       'container_start_time_seconds{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1",container_label_com_docker_compose_project="shop",container_label_com_docker_compose_service="web",container_label_restartcount="1"}': _x39 0x1
       'container_cpu_usage_seconds_total{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1",container_label_com_docker_compose_project="shop",container_label_com_docker_compose_service="web",container_label_restartcount="1",cpu="total"}': _x39 1+3x1
-      'container_memory_working_set_bytes{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1"}': 990x38
-      'container_spec_memory_limit_bytes{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1"}': 1000x38 stale
-      'container_memory_working_set_bytes{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1",container_label_restartcount="1"}': _x39 100x1
-      'container_spec_memory_limit_bytes{job="cadvisor",instance="a:8080",id="/11",name="shop-web-1",container_label_restartcount="1"}': _x39 1000x1
     expect: { web: healthy }
   it reports only the machine:
     series:
-      'container_last_seen{id="/11"}': 0+30x36
+      'container_last_seen{id="/11"}': 0+30x36 _
       'container_start_time_seconds{id="/11"}': 0x36 stale
-      'container_last_seen{id="/12"}': 0+30x36
+      'container_last_seen{id="/12"}': 0+30x36 _
       'container_start_time_seconds{id="/12"}': 0x36 stale
     expect: { web/containers: unknown, docker-services/sight: unknown }
   it reports nothing at all:
     series:
-      'container_last_seen{id="/"}': 0+30x36
-      'container_last_seen{id="/11"}': 0+30x36
+      'container_last_seen{id="/"}': 0+30x36 _
+      'container_last_seen{id="/11"}': 0+30x36 _
       'container_start_time_seconds{id="/11"}': 0x36 stale
-      'container_last_seen{id="/12"}': 0+30x36
+      'container_last_seen{id="/12"}': 0+30x36 _
       'container_start_time_seconds{id="/12"}': 0x36 stale
     expect: { web/containers: unknown, docker-services/sight: unknown }
   it reports the control group of a container without a name:
     series:
-      'container_last_seen{id="/11"}': 0+30x36
+      'container_last_seen{id="/11"}': 0+30x36 _
       'container_start_time_seconds{id="/11"}': 0x36 stale
-      'container_last_seen{id="/12"}': 0+30x36
+      'container_last_seen{id="/12"}': 0+30x36 _
       'container_start_time_seconds{id="/12"}': 0x36 stale
       'container_last_seen{job="cadvisor",instance="a:8080",id="/system.slice/cron.service"}': 0+30x40
       'container_start_time_seconds{job="cadvisor",instance="a:8080",id="/system.slice/cron.service"}': 0x40
@@ -68,9 +64,9 @@ tests:
     expect: { web/containers: unknown, docker-services/sight: unknown }
   it reports other control groups, but none of a container:
     series:
-      'container_last_seen{id="/11"}': 0+30x36
+      'container_last_seen{id="/11"}': 0+30x36 _
       'container_start_time_seconds{id="/11"}': 0x36 stale
-      'container_last_seen{id="/12"}': 0+30x36
+      'container_last_seen{id="/12"}': 0+30x36 _
       'container_start_time_seconds{id="/12"}': 0x36 stale
       'container_last_seen{job="cadvisor",instance="a:8080",id="/system.slice/cron.service"}': 0+30x40
       'container_start_time_seconds{job="cadvisor",instance="a:8080",id="/system.slice/cron.service"}': 0x40

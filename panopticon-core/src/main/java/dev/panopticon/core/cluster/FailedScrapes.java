@@ -57,7 +57,18 @@ record FailedScrapes(
                     .formatted(Blindness.name(component), proof))
         .map(
             reason ->
-                own.stream().map(one -> isUnseen.test(one) ? one.asBlind(reason) : one).toList());
+                own.stream()
+                    .map(
+                        one ->
+                            isUnseen.test(one) && !staysWarning(component, one)
+                                ? one.asBlind(reason)
+                                : one)
+                    .toList());
+  }
+
+  /** Evidence that machines work must not make any of their checks worse. */
+  private static boolean staysWarning(Component component, CheckStatus check) {
+    return component.representsMachines() && check.rating() == Rating.WARNING;
   }
 
   private Optional<String> proxy(Component component) {
