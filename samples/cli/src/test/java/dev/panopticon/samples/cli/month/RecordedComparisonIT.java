@@ -94,7 +94,7 @@ class RecordedComparisonIT {
                 2027-01-01T09:24:30Z redis (page): RedisDown, HighErrorRate; yours was first by 30s
                 2027-01-01T09:51:45Z proxy (page): ContainerGone; yours was first by 15s
               Only Panopticon raised:
-                2027-01-01T09:31:45Z worker (page)
+                2027-01-01T09:30:45Z worker (page)
                 2027-01-01T09:38:15Z web (page)
               Firing all the time: SingleMachine.
               """);
