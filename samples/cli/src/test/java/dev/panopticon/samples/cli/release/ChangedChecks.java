@@ -167,7 +167,8 @@ final class ChangedChecks {
     if (pack.containsKey("each")) { // rate one member, without a discovery
       component.putAll(Map.of("each", "~", "calls", "~", "parameters", Map.of("name", "a")));
     }
-    if (pack.containsKey("each") && !pack.containsKey("jobs")) { // for checks with `voters: 0`
+    boolean hasUp = pack.containsKey("jobs") || section(pack, "checks").containsKey("up");
+    if (pack.containsKey("each") && !hasUp) { // for checks with `voters: 0`
       component.putAll(Map.of("jobs", "a", "voters", 1));
     }
     return "panopticon: 1\ncluster: c\n"

@@ -37,7 +37,12 @@ class LastReleaseIT {
               "check-weave-net.yaml+connections",
               "connections",
               Change.WORSE,
-              "a router that kept connecting was healthy"));
+              "a router that kept connecting was healthy"),
+          new Intended(
+              "workloads",
+              ".+/endpoints",
+              Change.NEWLY_RATED,
+              "a Service that had lost its endpoints was healthy"));
 
   /** The letters of the ratings, from the best to the worst. */
   private static final String ORDER = ".wuc";
