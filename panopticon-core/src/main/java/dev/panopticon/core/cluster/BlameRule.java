@@ -616,17 +616,29 @@ enum BlameRule {
 
   /** Returns the troubles that would explain a fault if exactly these vetoes were waived. */
   final List<Trouble> causes(Trouble fault, Troubles all, Set<Veto> waived) {
-    if (!isFor(fault)) {
+    BlameTrial trial = all.cluster().trial();
+    if (!isFor(fault) || trial.omits(this)) {
       return List.of();
     }
     Set<Veto> vetoes = EnumSet.allOf(Veto.class);
     vetoes.removeIf(
         veto -> waived.contains(veto) || (veto.isOnlyForGuesses && certainty != Certainty.GUESS));
-    if (vetoes.stream().anyMatch(veto -> veto.rejectsAll(fault, all))) {
-      return List.of();
+    vetoes.removeIf(trial::omits);
+    for (Veto veto : vetoes) {
+      if (veto.rejectsAll(fault, all)) {
+        trial.listener().accept(veto);
+        return List.of();
+      }
     }
     List<Trouble> causes = new ArrayList<>(candidates(fault, all).toList());
-    vetoes.forEach(veto -> causes.removeIf(cause -> veto.rejects(cause, fault, all)));
+    for (Veto veto : vetoes) {
+      if (causes.removeIf(cause -> veto.rejects(cause, fault, all))) {
+        trial.listener().accept(veto);
+      }
+    }
+    if (!causes.isEmpty()) {
+      trial.listener().accept(this);
+    }
     return causes;
   }
 

@@ -83,6 +83,7 @@ public final class Cluster {
     Set<String> disabled = Set.of();
     Coverage coverage = Coverage.NONE;
     BiConsumer<ClusterStatus, SampleSource> reviewer = (status, source) -> {};
+    BlameTrial trial = BlameTrial.NONE;
 
     Settings(String id) {
       this.id = id;
@@ -101,6 +102,7 @@ public final class Cluster {
       disabled = other.disabled;
       coverage = other.coverage;
       reviewer = other.reviewer;
+      trial = other.trial;
     }
 
     List<Object> values() {
@@ -454,6 +456,14 @@ public final class Cluster {
     return settings.isRetired;
   }
 
+  Cluster withTrial(Set<Enum<?>> omitted, Consumer<Enum<?>> listener) {
+    return with(copy -> copy.trial = new BlameTrial(omitted, listener));
+  }
+
+  BlameTrial trial() {
+    return settings.trial;
+  }
+
   private Cluster with(Consumer<Settings> change) {
     Settings copy = new Settings(settings);
     change.accept(copy);
@@ -623,7 +633,7 @@ public final class Cluster {
         .orElse(counted);
   }
 
-  /** Returns the queries that help to name a cause, but change no rating. */
+  /** Returns the queries that no check rates. They help to name a cause, or to miss a sample. */
   private static Stream<Query> clues(Component component) {
     return Stream.concat(
         Stream.concat(component.position().queries(), HangingExporters.queries(component)),

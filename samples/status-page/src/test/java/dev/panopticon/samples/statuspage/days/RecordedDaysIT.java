@@ -5,15 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
-import dev.panopticon.core.sample.Answer;
-import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
-import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.Round;
-import dev.panopticon.core.watch.StatusTracker;
-import dev.panopticon.core.watch.Timeline;
 import dev.panopticon.prometheus.PrometheusSource;
-import dev.panopticon.prometheus.Replay;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.draft.ClusterDraft;
 import dev.panopticon.samples.lab.ServerProcess;
@@ -28,7 +22,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -276,27 +269,6 @@ class RecordedDaysIT {
 
   static List<Round> watch(
       RecordedLane lane, Cluster cluster, Instant first, PrometheusSource source) {
-    Replay replay = source.range(first, Instant.ofEpochSecond(lane.end()), INTERVAL);
-    StatusTracker changes = StatusTracker.create();
-    List<Round> rounds = new ArrayList<>();
-    Timeline.revising(
-        cluster,
-        queries ->
-            replay.snapshots(queries).map(one -> lane.isAway(one.at()) ? unanswered(one) : one),
-        replay::snapshot,
-        INTERVAL,
-        tracked -> {
-          Round round = changes.lookUpChanges(tracked, source, () -> false);
-          rounds.add(round);
-          return round;
-        });
-    return rounds;
-  }
-
-  private static Snapshot unanswered(Snapshot snapshot) {
-    Map<Query, Answer> answers = new HashMap<>(snapshot.answers());
-    answers.replaceAll(
-        (query, answer) -> new Answer.Failed("the server is away", Answer.Trouble.NO_ANSWER));
-    return snapshot.with(answers);
+    return new CachedLane(lane, first, source).watch(cluster, round -> {});
   }
 }

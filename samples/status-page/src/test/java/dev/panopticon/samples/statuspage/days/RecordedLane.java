@@ -54,9 +54,12 @@ record RecordedLane(
     return gaps.stream().anyMatch(gap -> !at.isBefore(gap.from()) && at.isBefore(gap.to()));
   }
 
-  /** Reads the lanes of a day. Its events are listed in the order of time. */
+  /**
+   * Reads the lanes of a day, by its name or its absolute path. Its events are listed in the order
+   * of time.
+   */
   static List<RecordedLane> of(String day) throws IOException {
-    Path folder = Path.of("../../testing/recorded-days", day);
+    Path folder = Path.of("../../testing/recorded-days").resolve(day);
     Map<?, ?> truth = new Yaml().load(Files.readString(folder.resolve("truth.json")));
     List<RecordedLane> lanes = new ArrayList<>();
     for (Map.Entry<?, ?> entry : ((Map<?, ?>) truth.get("recordings")).entrySet()) {
@@ -75,7 +78,7 @@ record RecordedLane(
       }
       lanes.add(
           new RecordedLane(
-              day,
+              folder.getFileName().toString(),
               (String) entry.getKey(),
               folder.resolve((String) lane.get("file")),
               time(lane, "calm"),
