@@ -127,7 +127,9 @@ public record FailureRule(
     if (proved.isWorseThan(last)) {
       return isNew(Window::failed, FailureRule::succeeded, numbers) ? proved : last;
     }
-    if (!isNew(FailureRule::succeeded, Window::failed, numbers)) {
+    // If only the long window has series, its successes are from before the counter went.
+    boolean isGone = Window.newest(window, numbers).equals(LONG) && LONG.failed(numbers) > NOTHING;
+    if (isGone || !isNew(FailureRule::succeeded, Window::failed, numbers)) {
       return last;
     }
     Rating possible = softened(limits.rate(limit -> !isClearlyMet(limit, numbers)), numbers);

@@ -128,10 +128,15 @@ public record LatencyRule(Duration window, Limits limits, double outliers, doubl
     if (isStalled(numbers) && (last == Rating.CRITICAL || wasQuick(numbers))) {
       return Rating.CRITICAL;
     }
-    Rating ofNew = rate(Window.newest(window, numbers), numbers);
+    Window newest = Window.newest(window, numbers);
+    Rating ofNew = rate(newest, numbers);
     Rating proved = rate(numbers);
-    return proved.isWorseThan(last)
-        ? Rating.worst(last, Rating.best(proved, ofNew))
+    if (proved.isWorseThan(last)) {
+      return Rating.worst(last, Rating.best(proved, ofNew));
+    }
+    // If only the long window has series, its quick answers are from before the counter went.
+    return newest.equals(Window.LONG)
+        ? last
         : Rating.best(last, Rating.worst(rate(latest(numbers), numbers), ofNew));
   }
 
