@@ -4,7 +4,7 @@ panopticon: 1
 component: linux-host-trends
 adaptable: true
 title: Linux hosts (trends)
-description: Machines that run the services. Their load, and when their file systems will be full.
+description: Machines that run the services. Their load, and their file systems over time.
 runbook: "First: `top` on the affected machine shows what runs."
 parameters:
   hosts: { type: number, min: 1, description: number of machines }
@@ -74,6 +74,28 @@ checks:
     warning: in_four_hours > 0 || free >= 0.2 * total
     combine: worst
     for: 1h               # as in the mixin
+  unmounted:
+    title: File systems that are missing after a reboot
+    fault: have a file system that was not mounted again after a reboot
+    runbook: >-
+      First: `findmnt --verify` and `journalctl -b -p warning` on the machine. Programs that use its mount point find no
+      data, and fill the file system below. If it was removed on purpose, this warning ends after a day.
+    # Local file systems that were last seen in the two hours before the boot. Containers and desktops mount their own.
+    queries:
+      itself: node_load15{job="${host_job}"}
+      missing: >-
+        group by (instance, mountpoint) (max_over_time(timestamp(
+        node_filesystem_size_bytes{job="${host_job}",fstype=~"ext[234]|xfs|btrfs|zfs",mountpoint!~"/(run|media|snap|tmp)/.*|.*/(kubelet|docker|containerd|containers|rancher|k0s|[.]zfs)/.*"})[1d:5m])
+        - on (instance) group_left () max by (instance) (node_boot_time_seconds{job="${host_job}"}) < 0 > -7200)
+        unless on (instance, mountpoint) node_filesystem_readonly{job="${host_job}"}
+    voters: any           # `load` rates machines without samples
+    join-on: [instance]
+    absent: 0
+    value: missing
+    healthy: value == 0
+    else: warning
+    combine: worst
+    for: 1m               # ours: the exporter may start before a file system is mounted
   remounted:
     title: File systems that became read-only
     fault: have a file system that became read-only

@@ -1,6 +1,6 @@
 # Trends of Traefik. Use it with traefik.yaml. Requests for a route that has disappeared get a 404. That is a failure
-# only if a whole entry point is hit: probe routes with blackbox.yaml. Switch on addRoutersLabels: without it, a small
-# service that has no server left is lost in the sum of its entry point.
+# only if its service had steady traffic: probe other routes with blackbox.yaml. Switch on addRoutersLabels: without it, a
+# quiet service that has no server left is lost in the sum of its entry point.
 panopticon: 1
 component: traefik-trends
 adaptable: true
@@ -134,6 +134,40 @@ checks:
     # Ours. Scanners get 404 all night, so the 404s must have replaced steady traffic. A watch keeps its vote after that.
     idle: routed <= 0 && missing > 0 && earlier < 0.2
     healthy: routed > 0 || missing <= 0.5 * earlier
+    combine: worst
+    for: short_window
+  lost-services:
+    title: Services whose requests Traefik answers itself
+    fault: answers the requests of a service itself, with 404 or 503
+    unit: requests a second
+    runbook: >-
+      First: `docker ps -a`; on Kubernetes, `kubectl get ingresses,endpointslices -A`. The service has lost its route or
+      its servers. Undo the last change to its labels or its Ingress.
+    symptom: true
+    queries:
+      known: >-
+        group by (service) (label_replace(present_over_time(traefik_service_requests_total{job="${traefik_job}"}[6h]),
+        "service", "$1", "exported_service", "(.+)"))
+      routed: >-
+        sum by (service) (label_replace(rate(traefik_service_requests_total{job="${traefik_job}"}[${short_window}]),
+        "service", "$1", "exported_service", "(.+)"))
+      steady: >-
+        min_over_time(sum by (service) (label_replace(rate(traefik_service_requests_total{job="${traefik_job}"}[${short_window}]),
+        "service", "$1", "exported_service", "(.+)"))[10m:2m] offset 5m)
+      # The entry points count what Traefik answers itself, and the services do not.
+      unrouted: >-
+        sum(rate(traefik_entrypoint_requests_total{job="${traefik_job}",code=~"404|503"}[${short_window}]))
+        - (sum(rate(traefik_service_requests_total{job="${traefik_job}",code=~"404|503"}[${short_window}])) or vector(0))
+      usual: >-
+        sum(rate(traefik_entrypoint_requests_total{job="${traefik_job}",code=~"404|503"}[10m] offset 5m))
+        - (sum(rate(traefik_service_requests_total{job="${traefik_job}",code=~"404|503"}[10m] offset 5m)) or vector(0))
+    by: service
+    voters: 0             # no request yet
+    absent: 0
+    value: unrouted
+    # Ours. Scanners get 404 all night, so these answers must have replaced steady traffic. A watch keeps its vote after that.
+    idle: routed <= 0 && unrouted >= 0.1 && (steady < 0.2 || unrouted - usual <= 0.5 * steady)
+    healthy: routed > 0 || unrouted < 0.1
     combine: worst
     for: short_window
   routers:

@@ -13,6 +13,7 @@ samples: |
   node_filesystem_size_bytes{job="node",instance="h3:9100",mountpoint="/",fstype="ext4"} 1000
 answer:
   linux-host-trends/remounted/remounted: '# no sample'
+  linux-host-trends/unmounted/missing: '# no sample'
 tests:
   all is quiet:
     parameters: &usual { hosts: 3 }

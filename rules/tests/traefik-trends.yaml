@@ -9,6 +9,11 @@ answer:
   traefik-trends/lost-routes/missing: missing{entrypoint="web"} 0
   traefik-trends/lost-routes/routed: routed{entrypoint="web"} 2
   traefik-trends/lost-routes/earlier: earlier{entrypoint="web"} 2
+  traefik-trends/lost-services/known: '# no sample'
+  traefik-trends/lost-services/routed: '# no sample'
+  traefik-trends/lost-services/steady: '# no sample'
+  traefik-trends/lost-services/unrouted: '# no sample'
+  traefik-trends/lost-services/usual: '# no sample'
 tests:
   everyday event, nobody has asked yet:
     expect: { cluster: healthy }
@@ -173,6 +178,24 @@ tests:
   everyday event, the traffic moves to another proxy, and some 404s remain:
     set: { missing: 1, routed: 0 }
     expect: { traefik-trends/lost-routes: healthy }
+  outage, the requests of a steady service get 404 instead:
+    answer:
+      traefik-trends/lost-services/known: known{service="wiki"} 1
+      traefik-trends/lost-services/steady: steady{service="wiki"} 0.2
+      traefik-trends/lost-services/unrouted: unrouted 0.11
+    expect: { traefik-trends/lost-services: critical }
+  everyday event, a service becomes idle while the usual 404s go on:
+    answer:
+      traefik-trends/lost-services/known: known{service="wiki"} 1
+      traefik-trends/lost-services/steady: steady{service="wiki"} 0.2
+      traefik-trends/lost-services/unrouted: unrouted 0.11
+      traefik-trends/lost-services/usual: usual 0.02
+    expect: { traefik-trends/lost-services/wiki: idle }
+  the answers of Traefik itself cannot be counted:
+    answer:
+      traefik-trends/lost-services/known: known{service="wiki"} 1
+      traefik-trends/lost-services/unrouted: unrouted NaN
+    expect: { traefik-trends/lost-services: unknown }
   the 404s cannot be counted:
     set: { missing: NaN }
     expect: { traefik-trends/lost-routes: unknown }

@@ -18,6 +18,7 @@ tests:
       linux-host-trends/load: healthy
       linux-host-trends/filling: healthy
       linux-host-trends/remounted: healthy
+      linux-host-trends/unmounted: healthy
   the load is four times the cores:
     parameters: *usual
     set: { node_load15: 8 }
@@ -34,6 +35,41 @@ tests:
     parameters: *usual
     series: { node_filesystem_avail_bytes: _x110 2e10-1e9x10 }
     expect: { linux-host-trends/filling: healthy }
+  a disk is missing after a reboot:
+    parameters: *usual
+    series:
+      'node_filesystem_size_bytes{job="node",instance="h1:9100",device="/dev/sdb1",mountpoint="/data",fstype="xfs"}': 1e11x60 stale
+      'node_filesystem_readonly{job="node",instance="h1:9100",device="/dev/sdb1",mountpoint="/data",fstype="xfs"}': 0x60 stale
+      'node_boot_time_seconds{job="node",instance="h1:9100"}': -864000x60 3650x59
+    expect: { linux-host-trends/unmounted: warning }
+  a disk is mounted again after a reboot:
+    parameters: *usual
+    series:
+      'node_filesystem_size_bytes{job="node",instance="h1:9100",device="/dev/sdb1",mountpoint="/data",fstype="xfs"}': 1e11x60 stale 1e11x58
+      'node_filesystem_readonly{job="node",instance="h1:9100",device="/dev/sdb1",mountpoint="/data",fstype="xfs"}': 0x60 stale 0x58
+      'node_boot_time_seconds{job="node",instance="h1:9100"}': -864000x60 3650x59
+    expect: { linux-host-trends/unmounted: healthy }
+  a disk is unmounted some time after a reboot:
+    parameters: *usual
+    series:
+      'node_filesystem_size_bytes{job="node",instance="h1:9100",device="/dev/sdb1",mountpoint="/data",fstype="xfs"}': 1e11x90 stale
+      'node_filesystem_readonly{job="node",instance="h1:9100",device="/dev/sdb1",mountpoint="/data",fstype="xfs"}': 0x90 stale
+      'node_boot_time_seconds{job="node",instance="h1:9100"}': -864000x60 3650x59
+    expect: { linux-host-trends/unmounted: healthy }
+  a disk is unmounted without a reboot:
+    parameters: *usual
+    series:
+      'node_filesystem_size_bytes{job="node",instance="h1:9100",device="/dev/sdb1",mountpoint="/data",fstype="xfs"}': 1e11x60 stale
+      'node_filesystem_readonly{job="node",instance="h1:9100",device="/dev/sdb1",mountpoint="/data",fstype="xfs"}': 0x60 stale
+      'node_boot_time_seconds{job="node",instance="h1:9100"}': -864000x120
+    expect: { linux-host-trends/unmounted: healthy }
+  the volume of a pod has moved during a reboot:
+    parameters: *usual
+    series:
+      'node_filesystem_size_bytes{job="node",instance="h1:9100",device="/dev/sdb1",mountpoint="/var/lib/kubelet/pods/1/volumes/data",fstype="xfs"}': 1e11x60 stale
+      'node_filesystem_readonly{job="node",instance="h1:9100",device="/dev/sdb1",mountpoint="/var/lib/kubelet/pods/1/volumes/data",fstype="xfs"}': 0x60 stale
+      'node_boot_time_seconds{job="node",instance="h1:9100"}': -864000x60 3650x59
+    expect: { linux-host-trends/unmounted: healthy }
   the disk becomes read-only:
     parameters: *usual
     series: { node_filesystem_readonly: 0x100 1x19 }

@@ -21,6 +21,7 @@ tests:
       traefik-trends/abandoned: healthy
       traefik-trends/hanging: healthy
       traefik-trends/lost-routes: healthy
+      traefik-trends/lost-services: healthy
       traefik-trends/latency: healthy
       traefik-trends/traffic: healthy
   the service fails:
@@ -51,6 +52,33 @@ tests:
       traefik_config_reloads_total: 3x156 4x3
       'traefik_entrypoint_requests_total{code="200"}': 0+600x156 93600x3
     expect: { traefik-trends/lost-routes: healthy }
+  a release drops the route of a small service:
+    series:
+      'traefik_service_requests_total{job="traefik",instance="t1:8082",service="wiki",protocol="http",code="200"}': 0+20x152 stale
+      'traefik_entrypoint_requests_total{code="404"}': 0+6x152 938+26x7
+    expect: { traefik-trends/lost-services/wiki: critical, traefik-trends/lost-services/shop: healthy, traefik-trends/lost-routes: healthy }
+  a small service loses its servers:
+    series:
+      'traefik_service_requests_total{job="traefik",instance="t1:8082",service="wiki",protocol="http",code="200"}': 0+20x152 3040x7
+      'traefik_entrypoint_requests_total{job="traefik",instance="t1:8082",entrypoint="web",protocol="http",code="503"}': 0x152 20+20x7
+    expect: { traefik-trends/lost-services/wiki: critical, traefik-trends/entry-points: healthy }
+  a lost route is reported until it is back:
+    series:
+      'traefik_service_requests_total{job="traefik",instance="t1:8082",service="wiki",protocol="http",code="200"}': 0+20x60 stale _x79 0+20x19
+      'traefik_entrypoint_requests_total{code="404"}': 0+6x60 386+26x79 2446+6x19
+    steps:
+      - { at: 32m, expect: { traefik-trends/lost-services: critical } }
+      - { at: 60m, expect: { traefik-trends/lost-services: critical } }
+      - { at: 75m, expect: { traefik-trends/lost-services: healthy } }
+  a small service is removed after its clients have left:
+    series:
+      'traefik_service_requests_total{job="traefik",instance="t1:8082",service="wiki",protocol="http",code="200"}': 0+20x152 stale
+    expect: { traefik-trends/lost-services: healthy }
+  a scanner comes while a service with bursts is idle:
+    series:
+      'traefik_service_requests_total{job="traefik",instance="t1:8082",service="wiki",protocol="http",code="200"}': 0x130 600+600x3 2400x25
+      'traefik_entrypoint_requests_total{code="404"}': 0+6x152 1512+600x7
+    expect: { traefik-trends/lost-services: healthy }
   requests take five seconds:
     series: { traefik_service_request_duration_seconds_sum: 0+12x140 4680+3000x19 }
     expect: { traefik-trends/latency: warning }

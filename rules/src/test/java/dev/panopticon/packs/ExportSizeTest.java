@@ -50,7 +50,8 @@ class ExportSizeTest {
             "elasticsearch.yaml: disk",
             "elasticsearch.yaml: disk-before-8-5",
             "kube-proxy.yaml: sync",
-            "kubernetes-ready-pods.yaml: ready-pods");
+            "kubernetes-ready-pods.yaml: ready-pods",
+            "traefik-trends.yaml: lost-services");
   }
 
   private static boolean hasUnnamedJoin(Pack pack) {
