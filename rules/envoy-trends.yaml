@@ -40,7 +40,7 @@ init: { kind: platform }
 needs:
   exporter: Envoy itself, through Prometheus
   versions: 1.20 to 1.36
-  transient: [envoy_cluster_upstream_cx_none_healthy]
+  transient: [envoy_cluster_upstream_cx_none_healthy, envoy_http_downstream_rq_rx_reset]    # with `usedonly`, until the first
 checks:
   up:
     title: Scrapes

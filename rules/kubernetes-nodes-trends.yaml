@@ -38,7 +38,7 @@ init: { kind: platform }
 needs:
   exporter: Kubernetes itself, and kube-state-metrics, through Prometheus
   versions: Kubernetes 1.17, kube-state-metrics 2.0 or newer
-  transient: []
+  transient: [kube_statefulset_replicas, kube_statefulset_status_replicas_ready, kube_statefulset_status_replicas_updated]
 checks:
   relist:
     title: Container relisting time (99th percentile)

@@ -53,6 +53,10 @@ needs:
   exporter: kube-state-metrics (scraped with honor_labels) and the kubelets, through Prometheus
   versions: kube-state-metrics 2.5 to 2.20 (time zones of cron jobs from 2.15 on, scheduling gates from 2.19), Kubernetes 1.21 or newer
   transient:
+    - kube_cronjob_status_last_successful_time
+    - kube_job_owner
+    - kube_persistentvolumeclaim_access_mode
+    - kube_pod_status_reason
     - kube_daemonset_status_desired_number_scheduled
     - kube_pod_container_status_waiting_reason
     - kube_job_failed

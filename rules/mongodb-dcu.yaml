@@ -48,7 +48,7 @@ init:
 needs:
   exporter: mongodb_exporter (dcu) with -mongodb.collect.replset
   versions: 1.0.0, and Debian's build of May 2018
-  transient: []
+  transient: [mongodb_replset_member_election_date, mongodb_replset_my_replica_lag]
 jobs: ${mongodb_dcu_job}
 checks:
   up:

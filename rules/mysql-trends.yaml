@@ -35,7 +35,7 @@ init: { kind: platform }
 needs:
   exporter: mysqld_exporter, through Prometheus
   versions: 0.14 to 0.20
-  metrics: [mysql_global_status_questions, mysql_global_status_threads_running, mysql_global_status_innodb_row_lock_waits]
+  metrics: [mysql_global_status_questions, mysql_global_status_threads_running, mysql_global_status_innodb_row_lock_waits, mysql_global_status_innodb_row_lock_current_waits]
   transient: []
 checks:
   statements:

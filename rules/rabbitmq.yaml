@@ -57,7 +57,7 @@ init:
 needs:
   exporter: rabbitmq_prometheus
   versions: 3.8.17 to 4.3
-  transient: []
+  transient: [rabbitmq_queue_consumers]
 suppress:
   PAN-053: how many links there are and which state they have are two questions
 changes:

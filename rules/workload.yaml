@@ -45,7 +45,7 @@ needs:
   exporter: kube-state-metrics (scraped with honor_labels), through Prometheus
   versions: kube-state-metrics 2.0 to 2.20
   metrics: [kube_statefulset_replicas]    # without it, a set that can create no pod looks scaled to zero
-  transient: [kube_replicaset_spec_replicas, kube_pod_status_ready, kube_pod_container_status_waiting_reason]
+  transient: [kube_replicaset_spec_replicas, kube_pod_status_ready, kube_pod_container_status_waiting_reason, kube_statefulset_replicas, kube_statefulset_status_replicas_ready]
 each: workload
 changes:
   rollout: kube_replicaset_spec_replicas{replicaset=~"(${workloads})-[a-z0-9]+",namespace="${workload_namespace}"}

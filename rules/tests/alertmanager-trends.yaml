@@ -4,6 +4,7 @@ rules: ../alertmanager-trends.yaml
 interval: 30s
 samples: |
   up{job="alertmanager",instance="a1:9093"} 1
+  up{job="alertmanager",instance="a2:9093"} 1
 tests:
   all are sent:
     parameters: &two { alertmanagers: 2 }

@@ -4,6 +4,9 @@ rules: ../galera-trends.yaml
 interval: 30s
 samples: |
   mysql_up{job="galera",instance="g1:9104"} 1
+  up{job="galera",instance="g1:9104"} 1
+  up{job="galera",instance="g2:9104"} 1
+  up{job="galera",instance="g3:9104"} 1
 tests:
   writes flow:
     parameters: &usual { galera_nodes: 3 }

@@ -15,12 +15,14 @@ import dev.panopticon.core.sample.Snapshot;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -281,6 +283,16 @@ public final class Check {
    */
   public Set<String> lastingQueries() {
     return settings.lastingQueries;
+  }
+
+  /**
+   * Returns the metrics that its queries compute with, and that do not end while their target is
+   * scraped. Each has a query for the targets that report it.
+   *
+   * @hidden
+   */
+  public Map<String, Query> lastingMetrics() {
+    return settings.lastingMetrics;
   }
 
   /**
@@ -753,6 +765,19 @@ public final class Check {
      */
     public Builder lastingQueries(Collection<String> names) {
       settings.lastingQueries = Set.copyOf(names);
+      return this;
+    }
+
+    /**
+     * Sets the {@linkplain Check#lastingMetrics lasting metrics} behind its results.
+     *
+     * @hidden
+     */
+    public Builder lastingMetrics(Map<String, Query> targetsByMetric) {
+      settings.lastingMetrics =
+          targetsByMetric.isEmpty()
+              ? Map.of()
+              : Collections.unmodifiableMap(new TreeMap<>(targetsByMetric));
       return this;
     }
 

@@ -6,6 +6,7 @@ import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -32,6 +33,7 @@ final class CheckSettings implements Cloneable {
   String unknownBecause = "";
   Set<Query> trends = Set.of();
   Set<String> lastingQueries = Set.of();
+  Map<String, Query> lastingMetrics = Map.of();
   Optional<Query> listedBy = Optional.empty();
   Exclusion exclusion = Exclusion.NONE;
   Function<Row, Rating> worstVote = row -> Rating.CRITICAL;

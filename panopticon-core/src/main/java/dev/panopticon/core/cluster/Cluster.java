@@ -643,6 +643,7 @@ public final class Cluster {
                     Stream.of(
                             ProbeSteps.queries(check).stream(),
                             check.listedBy().stream(),
+                            check.lastingMetrics().values().stream(),
                             check.exclusion().targets().stream().map(Query::of))
                         .flatMap(queries -> queries)));
   }

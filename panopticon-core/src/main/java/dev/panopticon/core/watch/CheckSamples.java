@@ -55,6 +55,9 @@ final class CheckSamples {
   }
 
   private SampleOrigin updated(SampleOrigin old) {
+    if (!isKnown(old.query())) {
+      return old;
+    }
     if (old.failing().isEmpty() && hasSamples(old)) {
       return SampleOrigin.reporting(old.query(), old.instance());
     }
@@ -111,13 +114,35 @@ final class CheckSamples {
         .toList();
   }
 
+  /**
+   * Returns whether an origin has no samples, and had some within the time that they are missed.
+   */
+  boolean isRecentlyMissing(SampleOrigin origin) {
+    return origin
+        .missingSince()
+        .filter(since -> !hasPassed(VanishedSamples.MISSED_FOR, since))
+        .isPresent();
+  }
+
   boolean hasPassed(Duration time, Instant since) {
     return Duration.between(since, snapshot.at()).compareTo(time) >= 0;
   }
 
   /** Returns whether the series of a query do not end while their target is scraped. */
   boolean isLasting(String query) {
-    return check.lastingQueries().contains(query);
+    return check.lastingQueries().contains(query) || isMetric(query);
+  }
+
+  /** Returns whether a name is that of a metric behind the results, and not that of a query. */
+  boolean isMetric(String name) {
+    return check.lastingMetrics().containsKey(name);
+  }
+
+  /** The query for the targets of a metric can fail on its own, which shows no loss. */
+  private boolean isKnown(String name) {
+    Query targetsOfMetric = check.lastingMetrics().get(name);
+    return targetsOfMetric == null
+        || (snapshot.answer(targetsOfMetric) instanceof Answer.Samples found && !found.isPartial());
   }
 
   /** Returns whether the voters are instances. Others, such as queues, can change their target. */
@@ -136,6 +161,17 @@ final class CheckSamples {
         : instances.contains(origin.instance());
   }
 
+  /** Returns whether each target must have a metric. Otherwise it is enough that any has it. */
+  boolean isOnEachTarget(String metric) {
+    return areOfInstances() && targets.areKnown(component, input(metric));
+  }
+
+  /** Returns the targets of the component that report a metric. Its job can have others too. */
+  List<String> ownTargetsWith(String metric) {
+    Set<String> own = targets.answering(component, input(metric));
+    return own.stream().filter(reporting(metric)::contains).toList();
+  }
+
   /** Returns whether a target answers, but has no sample for a query. */
   boolean lacksTarget(String query) {
     return !reporting(query).containsAll(targets.answering(component, input(query)));
@@ -143,7 +179,12 @@ final class CheckSamples {
 
   /** Returns the label {@code instance} of the samples of the query with this name. */
   Set<String> reporting(String query) {
-    return reportingByQuery.computeIfAbsent(query, name -> instances(input(name)));
+    return reportingByQuery.computeIfAbsent(
+        query,
+        name ->
+            isMetric(name)
+                ? targets.reporting(input(name).alternatives().get(0))
+                : instances(input(name)));
   }
 
   private Set<String> instances(Input input) {
@@ -165,6 +206,9 @@ final class CheckSamples {
   }
 
   private Optional<Input> find(String name) {
-    return check.question().inputs().stream().filter(one -> one.name().equals(name)).findFirst();
+    Query targetsOfMetric = check.lastingMetrics().get(name);
+    return targetsOfMetric != null
+        ? Optional.of(new Input(name, List.of(targetsOfMetric), Optional.empty()))
+        : check.question().inputs().stream().filter(one -> one.name().equals(name)).findFirst();
   }
 }

@@ -7,6 +7,8 @@ import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.watch.ScrapeTargets.Scrape;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A sample that is lost is no repair. This compares one check with the {@link SampleOrigin}s of the
@@ -23,6 +26,7 @@ import java.util.TreeSet;
  * @param raw the check as it was measured
  */
 record LostSamples(CheckStatus raw, CheckSamples samples) {
+  private static final Duration SHORT_RANGE = Duration.ofMinutes(5);
   private static final Comparator<SampleOrigin> ORDER =
       Comparator.comparing(SampleOrigin::query).thenComparing(SampleOrigin::instance);
 
@@ -56,17 +60,26 @@ record LostSamples(CheckStatus raw, CheckSamples samples) {
     Map<String, Rating> kept = new TreeMap<>();
     for (SampleOrigin origin : old) {
       for (Map.Entry<String, Rating> last : origin.failing().entrySet()) {
-        VoterStatus now = voters.get(last.getKey());
-        boolean isUnseen =
-            now == null
-                ? samples.isListed(last.getKey()).orElseGet(() -> isLost(origin))
-                : isOnlyBetterForLoss(now, last.getValue(), origin);
-        if (isUnseen) {
+        if (isUnseen(origin, last.getKey(), voters.get(last.getKey()), last.getValue())) {
           kept.put(last.getKey(), last.getValue());
         }
       }
     }
     return kept;
+  }
+
+  private boolean isUnseen(
+      SampleOrigin origin, String voter, @Nullable VoterStatus now, Rating last) {
+    if (samples.isMetric(origin.query())) {
+      return metrics().hidesFault(origin, voter, now, last);
+    }
+    return now == null
+        ? samples.isListed(voter).orElseGet(() -> isLost(origin))
+        : isOnlyBetterForLoss(now, last, origin);
+  }
+
+  private DroppedMetrics metrics() {
+    return new DroppedMetrics(raw, samples);
   }
 
   /** Returns whether a voter that has disappeared is only unseen, and has not rightly gone. */
@@ -77,10 +90,17 @@ record LostSamples(CheckStatus raw, CheckSamples samples) {
       case DOWN, MISSING -> true;
       case MAYBE_DOWN -> raw.check().requests().isEmpty();
       case UP ->
-          samples.isRefilling(origin) || (!samples.hasSamples(origin) && (isExpected || isLasting));
+          samples.isRefilling(origin)
+              || (!samples.hasSamples(origin)
+                  && (isExpected || isLasting || countsNoRequests(origin)));
       case REMOVED ->
           isLasting && !samples.areOfInstances() && samples.reporting(origin.query()).isEmpty();
     };
+  }
+
+  /** A counter begins anew after a restart, but only a request can show that requests succeed. */
+  private boolean countsNoRequests(SampleOrigin origin) {
+    return raw.check().requests().isPresent() && samples.isRecentlyMissing(origin);
   }
 
   /** While a target is down, its rates fade, and a fallback or {@code absent} stands in for it. */
@@ -102,8 +122,19 @@ record LostSamples(CheckStatus raw, CheckSamples samples) {
     boolean isComputed = samples.facts(origin.query()).form() != QueryFacts.Form.SELECTOR;
     // A rate is also too low while the gap is at the start of its range.
     boolean isTooMild =
-        now.provesFault() && samples.isRefilling(origin) && raw.check().requests().isEmpty();
+        samples.isRefilling(origin)
+            && raw.check().requests().isEmpty()
+            && (now.provesFault() || mayBeDiluted(now, origin));
     return instance.equals(origin.instance()) && isComputed && (scrape == Scrape.DOWN || isTooMild);
+  }
+
+  /** Only a short rate is worth waiting for, because a repair often needs a restart. */
+  private boolean mayBeDiluted(VoterStatus now, SampleOrigin origin) {
+    QueryFacts query = samples.facts(origin.query());
+    return samples.isLasting(origin.query())
+        && now.value().orElse(0) > 0
+        && query.longest().compareTo(SHORT_RANGE) <= 0
+        && query.uses("rate");
   }
 
   private CheckStatus withKept(Map<String, Rating> kept, Rating inEffect) {
@@ -125,6 +156,7 @@ record LostSamples(CheckStatus raw, CheckSamples samples) {
     for (SampleOrigin origin : old) {
       Map<String, Rating> votes = new HashMap<>(origin.failing());
       votes.keySet().retainAll(kept);
+      votes.putAll(metrics().fading(origin));
       failing.put(origin, votes);
       if (!origin.failing().isEmpty()) {
         hadFailed.add(origin);
@@ -135,8 +167,9 @@ record LostSamples(CheckStatus raw, CheckSamples samples) {
     }
     watched.forEach(origin -> failing.putIfAbsent(origin, new HashMap<>()));
     for (VoterStatus voter : newlyMeasuredFaults(kept)) {
-      for (Map.Entry<String, String> source : voter.instances().entrySet()) {
-        SampleOrigin origin = SampleOrigin.reporting(source.getKey(), source.getValue());
+      List<SampleOrigin> sources = new ArrayList<>(metrics().behind(voter));
+      voter.instances().forEach((query, from) -> sources.add(SampleOrigin.reporting(query, from)));
+      for (SampleOrigin origin : sources) {
         // If samples arrive without a target, its absence will not show that they are lost.
         if (hadFailed.contains(origin) || samples.scrape(origin) != Scrape.MISSING) {
           failing

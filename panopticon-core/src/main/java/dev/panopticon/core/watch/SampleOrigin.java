@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * A target from which a check has had samples. A {@link StatusTracker} remembers it, so that it can
  * tell a sample that is lost from a repair.
  *
- * @param query the name of the check's query
+ * @param query the name of the check's query, or of a metric that a query computes with
  * @param instance the label {@code instance} of the samples; empty if they can come from any target
  * @param failing the voters whose last measurement failed and came from there, with their ratings
  * @param missingSince the time since which there has been no sample; empty if there is one

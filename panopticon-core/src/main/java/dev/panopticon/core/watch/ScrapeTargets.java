@@ -31,6 +31,7 @@ final class ScrapeTargets {
   private final Snapshot snapshot;
   private final Map<List<Object>, Targets> known = new HashMap<>();
   private final Map<Set<String>, Targets> ofCluster = new HashMap<>();
+  private final Map<Query, Set<String>> reporting = new HashMap<>();
   private final Supplier<Targets> stateMetrics = new Memoized<>(this::readStateMetrics);
 
   /** The state of the target that a sample came from. */
@@ -102,6 +103,24 @@ final class ScrapeTargets {
   /** Returns the instances that answer, among the targets behind a query of a component. */
   Set<String> answering(Component component, Input input) {
     return targets(component, input).up();
+  }
+
+  /** Returns whether any check lists a target behind a query of a component. */
+  boolean areKnown(Component component, Input input) {
+    Targets all = targets(component, input);
+    return !all.up().isEmpty() || !all.down().isEmpty();
+  }
+
+  /** Returns the label {@code instance} of the samples of a query that many checks share. */
+  Set<String> reporting(Query query) {
+    return reporting.computeIfAbsent(
+        query,
+        key ->
+            snapshot.answer(query) instanceof Answer.Samples found
+                ? found.samples().stream()
+                    .map(one -> one.labels().value("instance"))
+                    .collect(Collectors.toUnmodifiableSet())
+                : Set.of());
   }
 
   private Targets targets(Component component, Input input) {

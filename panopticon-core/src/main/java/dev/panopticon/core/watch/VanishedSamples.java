@@ -2,12 +2,15 @@ package dev.panopticon.core.watch;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.watch.ScrapeTargets.Scrape;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -25,8 +28,25 @@ record VanishedSamples(CheckStatus raw, CheckSamples samples) {
   /** A target that has restarted needs a few scrapes until it has all its metrics again. */
   private static final Duration RETURNS_WITHIN = Duration.ofMinutes(5);
 
-  /** Returns the names of the queries that can lose samples while the check stays healthy. */
+  /** Whether a query has an operand that stands in for another, or that only takes samples away. */
+  private record Fallback(boolean exists) {}
+
+  /**
+   * Returns the names of the queries and metrics that can lose samples while the check stays
+   * healthy.
+   */
   Set<String> queries() {
+    Set<String> results = results();
+    Set<String> metrics = raw.check().lastingMetrics().keySet();
+    if (metrics.isEmpty() || !samples.needsMemory() || !mayHideLoss()) {
+      return results;
+    }
+    Set<String> all = new HashSet<>(results);
+    all.addAll(metrics);
+    return all;
+  }
+
+  private Set<String> results() {
     Check check = raw.check();
     boolean mayMissSilently =
         check.requests().isPresent()
@@ -39,6 +59,22 @@ record VanishedSamples(CheckStatus raw, CheckSamples samples) {
     return samples.isLasting(first) ? check.lastingQueries() : Set.of(first);
   }
 
+  /** Any other result ends with its metric, or a few minutes later. */
+  private boolean mayHideLoss() {
+    for (Input input : raw.check().question().inputs()) {
+      QueryFacts query = samples.facts(input.name());
+      if (input.alternatives().size() > 1
+          || query.isFilter()
+          || query.hasLongRange()
+          || query
+              .derived(Fallback.class, () -> new Fallback(query.uses("or", "unless")))
+              .exists()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Returns the origins that have such samples now. */
   List<SampleOrigin> present() {
     List<SampleOrigin> present = new ArrayList<>();
@@ -47,7 +83,8 @@ record VanishedSamples(CheckStatus raw, CheckSamples samples) {
       // A series with a healthy value is not one that exists only during a fault.
       boolean isUsual = samples.isLasting(query) || Signs.votes(raw).healthy() > 0;
       if (isOfEachTarget(query)) {
-        instances.forEach(instance -> present.add(SampleOrigin.reporting(query, instance)));
+        (samples.isMetric(query) ? samples.ownTargetsWith(query) : instances)
+            .forEach(instance -> present.add(SampleOrigin.reporting(query, instance)));
       } else if (isUsual && !instances.isEmpty()) {
         present.add(SampleOrigin.reporting(query, ""));
       }
@@ -58,7 +95,7 @@ record VanishedSamples(CheckStatus raw, CheckSamples samples) {
   /** Returns whether the check lacks samples that it may once have had. */
   boolean arePossible() {
     return raw.isAnswered()
-        && queries().stream()
+        && results().stream()
             .anyMatch(
                 query ->
                     samples.reporting(query).isEmpty()
@@ -70,9 +107,12 @@ record VanishedSamples(CheckStatus raw, CheckSamples samples) {
     if (origin.missingSince().isEmpty() || !queries().contains(origin.query())) {
       return false;
     }
-    boolean isRecent = !samples.hasPassed(MISSED_FOR, origin.missingSince().get());
+    boolean isRecent = samples.isRecentlyMissing(origin);
     if (!isOfEachTarget(origin.query())) {
       return origin.instance().isEmpty() && origin.failing().isEmpty() && isRecent;
+    }
+    if (samples.isMetric(origin.query())) {
+      return new DroppedMetrics(raw, samples).isDropped(origin);
     }
     return samples.scrape(origin) != Scrape.REMOVED
         || (samples.reporting(origin.query()).isEmpty() && isRecent);
@@ -100,6 +140,8 @@ record VanishedSamples(CheckStatus raw, CheckSamples samples) {
   }
 
   private boolean isOfEachTarget(String query) {
-    return samples.isLasting(query) && samples.areOfInstances();
+    return samples.isMetric(query)
+        ? samples.isOnEachTarget(query)
+        : samples.isLasting(query) && samples.areOfInstances();
   }
 }

@@ -178,22 +178,19 @@ class LostMeasurementTest {
   }
 
   @Test
-  void failingCheck_losesItsMeasurement_staysInItsIncident() throws IOException {
+  void failingCheck_losesItsMeasurement_staysInItsIncident() {
     List<String> ended = new ArrayList<>();
     FAILING.forEach(
         (name, whole) -> {
           Case failing = whole.alone();
           List<Round> measured = failing.play(Loss.NONE, ROUNDS);
-          // A counter of requests begins with the first request, so any restart may end it.
-          for (Loss loss :
-              losses(failing, /* dropsMetrics= */ failing.check().requests().isEmpty())) {
+          for (Loss loss : losses(failing)) {
             List<Round> rounds = failing.play(loss, ROUNDS);
             Rating due = failing.severity(measured.get(0));
             for (int i = 1; i < rounds.size(); i++) {
               due = Rating.best(due, failing.severity(measured.get(i)));
               if (due.isWorseThan(failing.severity(rounds.get(i)))) {
-                ended.add("failing %s: %s".formatted(name, loss.name()));
-
+                ended.add(name + ": " + loss.name());
                 break;
               }
             }
@@ -201,40 +198,31 @@ class LostMeasurementTest {
         });
 
     assertThat(FAILING).hasSizeGreaterThan(TestSize.isQuick() ? 20 : 500);
-    assertThat(ended).containsExactlyInAnyOrderElementsOf(misses("failing", FAILING));
+    assertThat(ended).isEmpty();
   }
 
   @Test
-  void healthyCheck_losesItsMeasurement_isNoLongerSimplyHealthy() throws IOException {
+  void healthyCheck_losesItsMeasurement_isNoLongerSimplyHealthy() {
     List<String> unnoticed = new ArrayList<>();
     HEALTHY.forEach(
         (name, healthy) -> {
-          for (Loss loss : losses(healthy, /* dropsMetrics= */ true)) {
+          for (Loss loss : losses(healthy)) {
             if (loss.length().equals(RunningSite.LONGEST)) {
               List<Round> rounds = healthy.play(loss, FEW_ROUNDS);
               ClusterStatus status = rounds.get(rounds.size() - 1).status();
               if (status.rating().isHealthy()
                   && status.unmeasured().equals(rounds.get(0).status().unmeasured())) {
-                unnoticed.add("healthy %s: %s".formatted(name, loss.name()));
+                unnoticed.add(name + ": " + loss.name());
               }
             }
           }
         });
 
     assertThat(HEALTHY).hasSizeGreaterThan(TestSize.isQuick() ? 20 : 500);
-    assertThat(unnoticed).containsExactlyInAnyOrderElementsOf(misses("healthy", HEALTHY));
+    assertThat(unnoticed).isEmpty();
   }
 
-  /** Returns the known defects among some checks. The list may only get shorter. */
-  private static List<String> misses(String kind, Map<String, Case> cases) throws IOException {
-    return Files.readAllLines(Path.of("src/test/resources/lost-measurements.txt")).stream()
-        .filter(
-            line ->
-                cases.keySet().stream().anyMatch(name -> line.startsWith(kind + " " + name + ":")))
-        .toList();
-  }
-
-  private static List<Loss> losses(Case one, boolean dropsMetrics) {
+  private static List<Loss> losses(Case one) {
     Set<String> metrics = new TreeSet<>();
     one.check().queries().forEach(query -> metrics.addAll(QueryFacts.of(query.text()).metrics()));
     metrics.remove("up");
@@ -253,7 +241,7 @@ class LostMeasurementTest {
       losses.add(new Loss("the scrapes fail for a while", ofTargets, Duration.ofMinutes(3)));
     }
     present.stream()
-        .filter(metric -> dropsMetrics && !mayEnd(metric, one.check()))
+        .filter(metric -> !mayEnd(metric, one.check()))
         .map(
             metric ->
                 new Loss(

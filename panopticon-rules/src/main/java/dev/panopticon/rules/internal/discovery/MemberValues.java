@@ -231,6 +231,11 @@ final class MemberValues {
             inputs, old.value().map(this::measure), old.joinOn(), old.fold(), old.absent());
     Check.Builder check = template.toBuilder();
     template.listedBy().ifPresent(query -> check.listedBy(Query.of(text(query.text()))));
+    Map<String, Query> metrics = new HashMap<>(template.lastingMetrics());
+    metrics.replaceAll((metric, targets) -> query(targets));
+    if (!metrics.equals(template.lastingMetrics())) {
+      check.lastingMetrics(metrics);
+    }
     return check
         .question(question)
         .about(about(template.about()))

@@ -98,37 +98,16 @@ final class CheckReader {
     unit.ifPresent(builder::unit);
     atMost.ifPresent(builder::atMost);
     exporter.ifPresent(builder::exporter);
-    return Optional.of(builder.trends(trends(defaults)).lastingQueries(lasting(defaults)).build());
+    return Optional.of(builder.trends(trends(defaults)).build());
   }
 
-  /** Returns the names of the queries whose series do not end, according to their own file. */
-  private List<String> lasting(Check check) {
-    List<Question.Input> inputs =
-        check.requests().isPresent() ? List.of() : check.question().inputs();
-    return inputs.stream()
-        .filter(
-            input ->
-                written(input)
-                    .filter(text -> isLasting(input, check.question(), PackHeader.at(text.place())))
-                    .isPresent())
-        .map(Question.Input::name)
-        .toList();
-  }
-
-  private static boolean isLasting(Question.Input input, Question question, PackHeader file) {
-    Set<String> mayEnd = file.transientMetrics().orElse(null);
-    if (mayEnd == null) {
-      return false;
+  /** Each query is judged by the file in which it is written. */
+  private LastingSeries lasting(Question question, QuestionReader reader) {
+    LastingSeries lasting = new LastingSeries(question, reader.whereLabels());
+    for (Question.Input input : question.inputs()) {
+      written(input).ifPresent(text -> lasting.add(input, PackHeader.at(text.place())));
     }
-    List<QueryFacts> queries =
-        input.alternatives().stream().map(one -> QueryFacts.of(one.text())).toList();
-    boolean isExpected =
-        question.absent().isEmpty()
-            || input.alternatives().get(0).equals(question.inputs().get(0).alternatives().get(0))
-            || file.neededMetrics().stream().anyMatch(queries.get(0)::reads);
-    return isExpected
-        && queries.stream()
-            .noneMatch(one -> one.isFilter() || mayEnd.stream().anyMatch(one::reads));
+    return lasting;
   }
 
   /**
@@ -193,6 +172,8 @@ final class CheckReader {
     Check.Builder check = Check.builder(id, question.get(), voters, bands.get());
     counted.ifPresent(check::countsNodes);
     listedBy.ifPresent(check::listedBy);
+    LastingSeries lasting = lasting(question.get(), questions);
+    check.lastingQueries(lasting.queries()).lastingMetrics(lasting.metrics());
     evidence.accept(check);
     return Optional.of(check);
   }

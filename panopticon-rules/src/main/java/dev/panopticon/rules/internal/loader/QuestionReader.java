@@ -157,6 +157,11 @@ final class QuestionReader {
     return inputs.size() < queries.entries().size() ? List.of() : inputs;
   }
 
+  /** Returns the labels to which all its queries are limited. */
+  List<String> whereLabels() {
+    return where.stream().map(LabelMatcher::label).toList();
+  }
+
   /** Returns the query that lists the voters which exist. */
   Optional<Query> listedBy() {
     String key = "listed-by";
