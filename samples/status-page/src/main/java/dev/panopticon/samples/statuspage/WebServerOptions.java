@@ -3,6 +3,7 @@ package dev.panopticon.samples.statuspage;
 import dev.panopticon.samples.options.CommandException;
 import dev.panopticon.samples.statuspage.summary.Titles;
 import dev.panopticon.samples.statuspage.web.PasswordFile;
+import dev.panopticon.samples.statuspage.web.Passwords;
 import dev.panopticon.samples.statuspage.web.TlsIdentity;
 import dev.panopticon.samples.statuspage.web.Users;
 import dev.panopticon.samples.statuspage.web.WebServerConfig;
@@ -170,7 +171,7 @@ final class WebServerOptions {
     }
   }
 
-  private Optional<Users> users() {
+  private Optional<Passwords> users() {
     if (users != null && passwordFile != null) {
       throw CommandException.usage(
           "--users cannot be combined with --password-file", "Use only one of them.");

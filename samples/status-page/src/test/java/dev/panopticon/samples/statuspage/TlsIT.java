@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import at.favre.lib.crypto.bcrypt.BCrypt;
 import dev.panopticon.prometheus.access.TestAuthority;
+import dev.panopticon.samples.statuspage.web.Passwords;
 import dev.panopticon.samples.statuspage.web.TlsIdentity;
 import dev.panopticon.samples.statuspage.web.Users;
 import dev.panopticon.samples.statuspage.web.WebServerConfig;
@@ -45,7 +46,7 @@ class TlsIT {
     key = TestAuthority.Issued.key(folder, "server");
   }
 
-  private WebServerConfig door(Optional<Path> clientAuthority, Optional<Users> users)
+  private WebServerConfig door(Optional<Path> clientAuthority, Optional<Passwords> users)
       throws IOException {
     TlsIdentity identity = TlsIdentity.read(certificate, key, clientAuthority);
     return new WebServerConfig("127.0.0.1", 0, Set.of(), Optional.of(identity), users);
@@ -211,7 +212,7 @@ class TlsIT {
   }
 
   private static WebServerConfig door(
-      String host, Optional<TlsIdentity> tls, Optional<Users> users) {
+      String host, Optional<TlsIdentity> tls, Optional<Passwords> users) {
     return new WebServerConfig(host, 0, Set.of(), tls, users);
   }
 }

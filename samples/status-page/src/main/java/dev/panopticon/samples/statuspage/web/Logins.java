@@ -30,7 +30,7 @@ final class Logins {
   /** The number of threads that an address can occupy while it sends wrong passwords. */
   static final int MAX_WAITING = 16;
 
-  private final Users users;
+  private final Passwords users;
   private final Runnable failed;
   private final Runnable pause;
   private final List<Attempt> attempts = new ArrayList<>();
@@ -57,7 +57,7 @@ final class Logins {
    * @param failed runs for each wrong login
    * @param pause delays the answer to a wrong login
    */
-  Logins(Users users, Runnable failed, Runnable pause) {
+  Logins(Passwords users, Runnable failed, Runnable pause) {
     this.users = users;
     this.failed = failed;
     this.pause = pause;

@@ -28,7 +28,7 @@ import javax.crypto.spec.SecretKeySpec;
  * Accepted passwords are remembered as fast keyed hashes. Only one thread at a time computes bcrypt
  * hashes, so that guessing passwords uses at most one core.
  */
-public final class Users {
+public final class Users implements Passwords {
   private static final Pattern LINE =
       Pattern.compile(
           "([^:\\s\\p{Z}]{1,100}):(\\$2[aby]\\$(?:0[4-9]|[12]\\d|3[01])\\$[./A-Za-z0-9]{53})");
@@ -92,9 +92,13 @@ public final class Users {
     return new Users(hashes, Users::verify);
   }
 
-  /** Returns one user, whose password is the only line of a file. */
-  static Users single(String name, Path passwordFile) throws IOException {
-    String password = text(passwordFile).strip();
+  /**
+   * Returns one user.
+   *
+   * @param written the text of the file with the password
+   */
+  static Users single(String name, String written, Path passwordFile) throws IOException {
+    String password = written.strip();
     byte[] bytes = password.getBytes(UTF_8);
     if (password.lines().count() != 1 || bytes.length >= MAX_PASSWORD_BYTES) {
       throw new IOException(
@@ -105,7 +109,7 @@ public final class Users {
         Map.of(name, new String(BCrypt.withDefaults().hash(COST, bytes), UTF_8)), Users::verify);
   }
 
-  private static String text(Path file) throws IOException {
+  static String text(Path file) throws IOException {
     try {
       return TextDecoder.decode(Files.readAllBytes(file));
     } catch (NotTextException codePage) {
@@ -115,8 +119,8 @@ public final class Users {
     }
   }
 
-  /** Returns whether this is the password of a user. */
-  boolean accept(String name, String password) {
+  @Override
+  public boolean accept(String name, String password) {
     byte[] bytes = password.getBytes(UTF_8);
     if (bytes.length > MAX_PASSWORD_BYTES) {
       return false;

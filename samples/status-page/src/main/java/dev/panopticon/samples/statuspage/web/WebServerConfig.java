@@ -28,7 +28,7 @@ public record WebServerConfig(
     int port,
     Set<String> names,
     Optional<TlsIdentity> tls,
-    Optional<Users> users,
+    Optional<Passwords> users,
     List<URI> frameAncestors,
     List<String> proxies,
     Optional<String> userHeader,
@@ -50,14 +50,18 @@ public record WebServerConfig(
       int port,
       Set<String> names,
       Optional<TlsIdentity> tls,
-      Optional<Users> users,
+      Optional<Passwords> users,
       List<URI> frameAncestors) {
     this(host, port, names, tls, users, frameAncestors, List.of(), Optional.empty(), List.of(), "");
   }
 
   /** Creates a configuration that allows no frames. */
   public WebServerConfig(
-      String host, int port, Set<String> names, Optional<TlsIdentity> tls, Optional<Users> users) {
+      String host,
+      int port,
+      Set<String> names,
+      Optional<TlsIdentity> tls,
+      Optional<Passwords> users) {
     this(host, port, names, tls, users, List.of());
   }
 
