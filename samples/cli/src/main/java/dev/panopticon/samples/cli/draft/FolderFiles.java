@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.PositionalParamSpec;
@@ -47,11 +48,10 @@ public record FolderFiles(Shell shell) {
   }
 
   /** Returns the name of the folder, unless that only says what kind of files it holds. */
-  String name() {
-    Path name = shell.folder().toAbsolutePath().normalize().getFileName();
-    return name == null || GENERIC.contains(name.toString().toLowerCase(Locale.ROOT))
-        ? "cluster"
-        : name.toString();
+  Optional<String> name() {
+    return Optional.ofNullable(shell.folder().toAbsolutePath().normalize().getFileName())
+        .map(Path::toString)
+        .filter(name -> !GENERIC.contains(name.toLowerCase(Locale.ROOT)));
   }
 
   /** Returns whether a command line lacks nothing but its rule files. */

@@ -215,14 +215,16 @@ public final class InitCommand implements Callable<Integer> {
 
   private Optional<FleetDraft> fleet(SampleSource source, Path file, boolean isKept) {
     try {
-      return isKept ? FleetDraft.ofFile(file, source) : FleetDraft.of(id(), source, where);
+      return isKept ? FleetDraft.ofFile(file, source) : FleetDraft.of(id(source), source, where);
     } catch (DraftException none) {
       throw refusal(none);
     }
   }
 
-  private String id() {
-    return cluster == null ? new FolderFiles(shell).name() : cluster;
+  private String id(SampleSource source) {
+    return Optional.ofNullable(cluster)
+        .or(new FolderFiles(shell)::name)
+        .orElseGet(() -> ClusterName.of(source, where, shell.env()));
   }
 
   private int write(FleetDraft fleet, SampleSource source, FolderFiles folder) throws IOException {
@@ -366,7 +368,7 @@ public final class InitCommand implements Callable<Integer> {
 
   private ClusterDraft draft(SampleSource source) {
     try {
-      return ClusterDraft.of(id(), source, where);
+      return ClusterDraft.of(id(source), source, where);
     } catch (DraftException none) {
       throw refusal(none);
     }
