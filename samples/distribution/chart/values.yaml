@@ -1,5 +1,6 @@
-# The image that you have built from samples/distribution/Dockerfile. Required.
-image: ""
+# The image that you have built from samples/distribution/Dockerfile. Required. Give its name, or its parts:
+# image: registry.example.org/panopticon:0.1.0
+# image: { repository: registry.example.org/panopticon, tag: 0.1.0, pullPolicy: IfNotPresent }
 imagePullSecrets: []
 
 # The address of Prometheus. The default is that of kube-prometheus-stack in the same namespace.
@@ -9,11 +10,20 @@ prometheus: http://prometheus-operated:9090
 # Without one, no alerts are sent.
 alertmanager: ""
 
+# For a server that needs credentials or TLS settings. `config` has the keys of a client file, except `servers`.
+# Each key of `existingSecret` becomes a file, to which `config` can refer by that name.
+prometheusClient:
+  config: {}    # { basic_auth: { username: panopticon, password_file: password }, tls_config: { ca_file: ca.crt } }
+  existingSecret: ""
+alertmanagerClient:
+  config: {}
+  existingSecret: ""
+
 # The text of cluster.yaml: --set-file rules=cluster.yaml. Without it, each replica writes its own at its first start.
 rules: ""
 
-# The id of the cluster in the rules of the first start.
-cluster: kubernetes
+# The id of the cluster in the rules of the first start. The default is the label `cluster` of the targets, or `kubernetes`.
+cluster: ""
 
 # The address of the page that alerts link to.
 externalUrl: http://localhost:8080
@@ -33,9 +43,26 @@ resources:
   requests: { cpu: 100m, memory: 1Gi }
   limits: { memory: 1Gi }
 
+podAnnotations: {}
+podLabels: {}
+
+# These replace the defaults, which meet the restricted policies of Kubernetes and OpenShift.
+podSecurityContext: {}
+securityContext: {}
+
+nodeSelector: {}
+tolerations: []
+affinity: {}    # replaces the default, which prefers a node for each replica
+topologySpreadConstraints: []
+priorityClassName: ""
+
+# Further volumes, such as one with files that the rules include.
+volumes: []
+volumeMounts: []
+
 # The ServiceMonitor and the alerts about Panopticon itself. They need the Prometheus Operator.
 monitoring:
   enabled: true
   # The labels by which your Prometheus selects them. By default, they are read from the Prometheus in this namespace.
-  # If there is none, they are `release: kube-prometheus-stack`.
+  # If there is none, they are `release: kube-prometheus-stack`. Set them if you deploy with `helm template`.
   labels: {}

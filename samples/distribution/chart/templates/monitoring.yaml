@@ -54,4 +54,17 @@ spec:
           annotations:
             summary: The changed rule files are invalid. The status page keeps the old rules, but a restart would fail.
             runbook: {{ quote $logs }}
+    {{- /* The Services of the operator, of kube-prometheus and of kube-prometheus-stack lead to any one shard. */}}
+    {{- $host := (urlParse .Values.prometheus).hostname | splitList "." }}
+    {{- if regexMatch "^(prometheus-operated|prometheus-k8s|.*-prometheus)$" (first $host) }}
+    - name: status-page-source
+      rules:
+        - alert: StatusPageReadsOneShard
+          expr: prometheus_operator_spec_shards{namespace={{ rest $host | first | default .Release.Namespace | quote }}} > 1
+          labels:
+            severity: critical
+          annotations:
+            summary: Prometheus has several shards, and the status page reads only one at a time, so it misses outages.
+            runbook: Set the value `prometheus` of the chart to a server that reads all shards, such as Thanos Query.
+    {{- end }}
 {{- end }}

@@ -1,3 +1,4 @@
+{{- $clients := include "panopticon.clients" . | fromJson -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -11,14 +12,27 @@ spec:
     matchLabels: {{ include "panopticon.labels" . }}
   template:
     metadata:
-      labels: {{ include "panopticon.labels" . }}
+      labels: {{ merge (include "panopticon.labels" . | fromYaml) (.Values.podLabels | default dict) | toJson }}
+      {{- $annotations := deepCopy (.Values.podAnnotations | default dict) }}
+      {{- if $clients }}{{/* A client file is only read at the start. */}}
+      {{- $_ := set $annotations "checksum/clients" (toJson $clients | sha256sum) }}
+      {{- end }}
+      {{- with $annotations }}
+      annotations: {{ toJson . }}
+      {{- end }}
     spec:
+      {{- range $key := list "nodeSelector" "tolerations" "affinity" "topologySpreadConstraints" "priorityClassName" }}
+      {{- with index $.Values $key }}
+      {{ $key }}: {{ toJson . }}
+      {{- end }}
+      {{- end }}
       automountServiceAccountToken: false
       imagePullSecrets: {{ toJson .Values.imagePullSecrets }}
       # The last address of a name is used only once its lookup has failed, so that must not take long.
       dnsConfig:
         options:
           - { name: timeout, value: "1" }
+      {{- if not .Values.affinity }}
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
@@ -27,16 +41,31 @@ spec:
                 topologyKey: kubernetes.io/hostname
                 labelSelector:
                   matchLabels: {{ include "panopticon.labels" . }}
+      {{- end }}
+      {{- with .Values.podSecurityContext }}
+      securityContext: {{ toJson . }}
+      {{- else }}
       securityContext:
         runAsNonRoot: true
+        {{- if not ($.Capabilities.APIVersions.Has "security.openshift.io/v1") }}{{/* OpenShift chooses the ids. */}}
         runAsUser: 10001
         runAsGroup: 10001
         fsGroup: 10001
+        {{- end }}
         seccompProfile: { type: RuntimeDefault }
+      {{- end }}
       {{- if not .Values.rules }}
       initContainers:
         - name: init
-          args: [init, --wait, {{ print "--cluster=" .Values.cluster | quote }}]
+          args:
+            - init
+            - --wait
+            {{- with .Values.cluster }}
+            - {{ print "--cluster=" . | quote }}
+            {{- end }}
+            {{- if $clients.prometheus }}
+            - --client=/etc/panopticon-prometheus/client.yaml
+            {{- end }}
           {{- include "panopticon.container" . | nindent 10 }}
       {{- end }}
       containers:
@@ -53,8 +82,19 @@ spec:
             # Prometheus scrapes the pod by its address, which is in brackets for IPv6.
             - --name=$(POD_IP)
             - --name=[$(POD_IP)]
+            {{- $service := printf "%s.%s" .Release.Name .Release.Namespace }}
+            {{- range list .Release.Name $service (print $service ".svc") (print $service ".svc.cluster.local") }}
+            - --name={{ . }}
+            {{- end }}
+            {{- if $clients.prometheus }}
+            - --client=/etc/panopticon-prometheus/client.yaml
+            {{- end }}
+            {{- if $clients.alertmanager }}
+            - --alertmanager=/etc/panopticon-alertmanager/client.yaml
+            {{- else }}
             {{- range toStrings .Values.alertmanager | compact }}
             - {{ print "--alertmanager=" . | quote }}
+            {{- end }}
             {{- end }}
             {{- range toStrings .Values.args }}
             - {{ quote . }}
@@ -76,6 +116,18 @@ spec:
         - { name: login, secret: { secretName: {{ include "panopticon.secret" . | quote }} } }
         {{- if .Values.rules }}
         - { name: rules, configMap: { name: {{ quote .Release.Name }} } }
+        {{- end }}
+        {{- range $server, $client := $clients }}
+        - name: {{ $server }}-client
+          projected:
+            sources:
+              - secret: { name: {{ print $.Release.Name "-clients" | quote }}, items: [{ key: {{ $server }}.yaml, path: client.yaml }] }
+              {{- with $client.secret }}
+              - secret: { name: {{ quote . }} }
+              {{- end }}
+        {{- end }}
+        {{- range .Values.volumes }}
+        - {{ toJson . }}
         {{- end }}
   volumeClaimTemplates:
     - metadata: { name: data }

@@ -7,7 +7,10 @@ import dev.panopticon.testing.Generation;
 import dev.panopticon.testing.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,8 +33,7 @@ class ChartIT {
     YamlTree chart = render();
 
     assertThat(chart.at("StatefulSet", "spec", "replicas")).isEqualTo(2);
-    assertThat(pod(chart).at("initContainers", 0, "args"))
-        .isEqualTo(List.of("init", "--wait", "--cluster=kubernetes"));
+    assertThat(pod(chart).at("initContainers", 0, "args")).isEqualTo(List.of("init", "--wait"));
     assertThat(arguments(chart)).contains("--password-file=").doesNotContain("--alertmanager");
     assertThat(chart.at("Secret", "data", "password"))
         .isNotEqualTo(render().at("Secret", "data", "password"));
@@ -91,6 +93,107 @@ class ChartIT {
   }
 
   @Test
+  void usualValues_reachThePod() throws Exception {
+    YamlTree chart =
+        render(
+            "--set=podAnnotations.a=b,podLabels.c=d,nodeSelector.e=f,tolerations[0].key=g",
+            "--set=podSecurityContext.runAsUser=7,securityContext.runAsGroup=8",
+            "--set=volumes[0].name=more,volumeMounts[0].name=more");
+
+    YamlTree metadata = chart.below("StatefulSet", "spec", "template", "metadata");
+    assertThat(metadata.at("annotations")).isEqualTo(Map.of("a", "b"));
+    assertThat(metadata.at("labels", "c")).isEqualTo("d");
+    assertThat(pod(chart).at("nodeSelector")).isEqualTo(Map.of("e", "f"));
+    assertThat(pod(chart).at("tolerations")).isEqualTo(List.of(Map.of("key", "g")));
+    assertThat(pod(chart).at("securityContext")).isEqualTo(Map.of("runAsUser", 7));
+    assertThat(pod(chart).at("volumes").toString()).endsWith("{name=more}]");
+    for (String kind : List.of("initContainers", "containers")) {
+      assertThat(pod(chart).at(kind, 0, "securityContext")).isEqualTo(Map.of("runAsGroup", 8));
+      assertThat(pod(chart).at(kind, 0, "volumeMounts").toString()).endsWith("{name=more}]");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "image=r:1, r:1",
+    "image.repository=r, r:0.1.0",
+    "'image.repository=r,image.tag=2', r:2"
+  })
+  void image_isANameOrItsParts(String value, String expected) throws Exception {
+    YamlTree chart = YamlTree.byKind(run(helm(), "template", "page", "chart", "--set=" + value));
+
+    assertThat(pod(chart).at("containers", 0, "image")).isEqualTo(expected);
+  }
+
+  @Test
+  void onOpenShift_thePodHasNoFixedIds() throws Exception {
+    YamlTree chart = render("--api-versions=security.openshift.io/v1");
+
+    assertThat(pod(chart).at("securityContext"))
+        .isEqualTo(
+            Map.of("runAsNonRoot", true, "seccompProfile", Map.of("type", "RuntimeDefault")));
+  }
+
+  @Test
+  void credentials_becomeAClientFileNextToTheirSecret() throws Exception {
+    YamlTree chart =
+        render(
+            "--set=existingSecret=login,prometheusClient.existingSecret=token",
+            "--set=prometheusClient.config.authorization.credentials_file=token");
+
+    String encoded = chart.at("Secret", "data", "prometheus.yaml").toString();
+    assertThat(new String(Base64.getDecoder().decode(encoded), UTF_8))
+        .isEqualTo(
+            "authorization:\n  credentials_file: token\nservers:\n- http://prometheus-operated:9090");
+    assertThat(pod(chart).at("volumes").toString())
+        .contains("path=client.yaml}]}}, {secret={name=token}}");
+    String option = "--client=/etc/panopticon-prometheus/client.yaml";
+    assertThat(arguments(chart)).contains(option);
+    assertThat(pod(chart).at("initContainers", 0, "args").toString()).contains(option);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --set=replica=3 | replica
+          --set=storage.class=fast | class
+          --set=alertmanagerClient.config.basic_auth.username=a | needs both alertmanager and
+          --api-versions=monitoring.coreos.com/v1 --set=monitoring.labels.a=b | set existingSecret
+          --api-versions=monitoring.coreos.com/v1 --set=existingSecret=a | set monitoring.labels
+          """)
+  void unusableValues_areRefused(String options, String message) throws Exception {
+    Process helm = start(helm(), ("template page chart --set=image=x " + options).split(" "));
+
+    assertThat(new String(helm.getInputStream().readAllBytes(), UTF_8)).contains(message);
+    assertThat(helm.waitFor()).isNotZero();
+  }
+
+  @Test
+  void withoutLookups_givenValuesRenderTheSameEachTime() throws Exception {
+    String[] options = {
+      "--api-versions=monitoring.coreos.com/v1", "--set=existingSecret=a,monitoring.labels.b=c"
+    };
+
+    assertThat(render(options).at()).isEqualTo(render(options).at());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "http://prometheus-operated:9090, monitoring",
+    "http://stack-prometheus.metrics.svc:9090, metrics",
+    "http://thanos-query:9090,"
+  })
+  void serviceOfAnOperator_getsAnAlertOnShards(String address, String namespace) throws Exception {
+    String rules = render("--set=prometheus=" + address).at("PrometheusRule").toString();
+
+    assertThat(Pattern.compile("spec_shards.namespace=\"(.*?)\"").matcher(rules).results())
+        .map(match -> match.group(1))
+        .isEqualTo(Stream.ofNullable(namespace).toList());
+  }
+
+  @Test
   void alertAboutItself_waitsForTheFirstStart() throws Exception {
     Files.writeString(
         folder.resolve("rules.yml"), new Yaml().dump(render().at("PrometheusRule", "spec")));
@@ -112,7 +215,7 @@ class ChartIT {
   }
 
   private static String alerts(YamlTree objects) {
-    return objects.at("PrometheusRule", "spec").toString().replaceAll("`.*?`", "");
+    return objects.at("PrometheusRule", "spec", "groups", 0).toString().replaceAll("`.*?`", "");
   }
 
   private static YamlTree pod(YamlTree chart) {
@@ -134,12 +237,15 @@ class ChartIT {
     return Programs.requireOfConda("helm", "kubernetes-helm");
   }
 
+  private static Process start(Path program, String... arguments) throws Exception {
+    return new ProcessBuilder(
+            Stream.concat(Stream.of(program.toString()), Stream.of(arguments)).toList())
+        .redirectErrorStream(true)
+        .start();
+  }
+
   private static String run(Path program, String... arguments) throws Exception {
-    Process process =
-        new ProcessBuilder(
-                Stream.concat(Stream.of(program.toString()), Stream.of(arguments)).toList())
-            .redirectErrorStream(true)
-            .start();
+    Process process = start(program, arguments);
     String output = new String(process.getInputStream().readAllBytes(), UTF_8);
     assertThat(process.waitFor()).as(output).isZero();
     return output;

@@ -1,0 +1,11 @@
+{{- with include "panopticon.clients" . | fromJson }}
+apiVersion: v1
+kind: Secret
+metadata:
+  name: {{ print $.Release.Name "-clients" | quote }}
+  labels: {{ include "panopticon.labels" $ }}
+data:
+  {{- range $server, $client := . }}
+  {{ $server }}.yaml: {{ toYaml $client.config | b64enc | quote }}
+  {{- end }}
+{{- end }}
