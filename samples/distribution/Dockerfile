@@ -1,17 +1,21 @@
 # The command and the status page. Build it in the root of a checkout:
 #   docker build -t panopticon -f samples/distribution/Dockerfile .
+# For nodes of another architecture, add --platform linux/amd64. No step then needs emulation.
 ARG BUILD_IMAGE=docker.io/library/maven:3-eclipse-temurin-17
 ARG RUN_IMAGE=docker.io/library/eclipse-temurin:25-jre
 
-FROM ${BUILD_IMAGE} AS build
+FROM --platform=${BUILDPLATFORM:-linux} ${BUILD_IMAGE} AS build
 WORKDIR /source
 COPY . .
-RUN mvn -B -q -DskipTests -pl :panopticon-distribution -am package \
-    && tar -xzf samples/distribution/target/panopticon.tar.gz
+# A checkout on Windows can have other line ends.
+RUN sed -i 's/\r$//' .mvn/*.config \
+    && mvn -B -q -DskipTests -pl :panopticon-distribution -am package \
+    && tar -xzf samples/distribution/target/panopticon.tar.gz \
+    && mkdir /empty
 
 FROM ${RUN_IMAGE}
 COPY --from=build /source/panopticon /opt/panopticon
-RUN mkdir -p /var/lib/panopticon && chown 10001:10001 /var/lib/panopticon
+COPY --from=build --chown=10001:10001 /empty /var/lib/panopticon
 ENV PATH=/opt/panopticon:$PATH
 USER 10001:10001
 # This folder keeps the rules, the password and the history.

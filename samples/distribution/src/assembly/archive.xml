@@ -7,6 +7,7 @@
     <file>
       <source>../cli/src/main/launcher/panopticon</source>
       <fileMode>0755</fileMode>
+      <lineEnding>unix</lineEnding>
     </file>
     <file>
       <source>../cli/target/panopticon.jar</source>

@@ -135,7 +135,7 @@ class DeploymentIT {
         start(
             find("ExecStart=/usr/bin/java (.*)", unit)
                 .replaceFirst("--prometheus \\S+", "--samples ../lab/leader-lost")
-                .replaceFirst("--alertmanager \\S+", "")
+                .replaceFirst("--alertmanager \\S+ +--heartbeat", "")
                 .replaceFirst("--port \\d+", "--port 0"));
     int port = ServerProcess.freePort();
     String origin = "https://127.0.0.1:" + port;
