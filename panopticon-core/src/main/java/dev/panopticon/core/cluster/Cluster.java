@@ -293,7 +293,7 @@ public final class Cluster {
   }
 
   /**
-   * Returns what its statuses know of the site beyond their checks.
+   * Returns the facts about the site that its statuses have beyond their checks.
    *
    * @hidden
    */

@@ -27,7 +27,7 @@ public final class StuckPods {
   /** A longer hold time says how long a failure can be borne, so no evidence shortens it. */
   private static final Duration START = Duration.ofMinutes(5);
 
-  /** What a sample of the query says by its value. */
+  /** The meaning of a value of the query. */
   private enum State {
     /** A pod is not ready, and may yet become so. */
     STARTING(0),

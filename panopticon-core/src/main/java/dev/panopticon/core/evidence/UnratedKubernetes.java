@@ -12,7 +12,7 @@ public final class UnratedKubernetes {
           + " or {__name__=\"k8s.pod.phase\"} or {__name__=\"k8s.pod.memory.usage\"})"
           + " unless group(kube_node_info or kube_deployment_spec_replicas)";
 
-  /** What follows "Not measured: ". */
+  /** The text after "Not measured: ". */
   public static final String CLAUSE =
       "no rule rates the nodes and workloads of Kubernetes, which only OpenTelemetry's collector reports"
           + " (scrape kube-state-metrics, then run `panopticon init --update`)";
