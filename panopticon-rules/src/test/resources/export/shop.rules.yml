@@ -121,17 +121,24 @@ groups:
     expr: |-
      clamp_min(3 - sum by(component,check)(last_over_time(panopticon:check_votes{cluster="shop"}[1ms])), 0)
 
+  # When the store last had series of this cluster. After a day without, only critical ratings count.
+  - record: panopticon_numbers:last_data
+    labels: {cluster: shop}
+    expr: |-
+     vector(time()) and on() (panopticon:check_votes{cluster="shop",vote!="unheard"} > 0 or group(up{job="web"}) or group(db_free_bytes) or group(db_size_bytes))
+     or max(last_over_time(panopticon_numbers:last_data{cluster="shop"}[86400s])) or vector(-172800)
+
   # The ratings of checks, from their votes. The first alternative that has a check decides: healthy (0),
   # critical (3), unknown (2), and otherwise a warning. A check without current votes is unknown.
   - record: panopticon:check_measured_rating
     labels: {cluster: shop}
     expr: |-
-     (0 * group by(component,check)(sum by(component,check)(panopticon:check_votes{cluster="shop",check="space",vote!="0"}) == 0)
+     ((0 * group by(component,check)(sum by(component,check)(panopticon:check_votes{cluster="shop",check="space",vote!="0"}) == 0)
        or 3 * group by(component,check)(panopticon:check_votes{cluster="shop",check="space",vote="3"} > 0)
        or 2 * group by(component,check)(2 * sum by(component,check)(panopticon:check_votes{cluster="shop",check="space",vote=~"silent|unheard"}) >= sum by(component,check)(panopticon:check_votes{cluster="shop",check="space"})
         or panopticon:check_votes{cluster="shop",check="space",vote="several"} > 0)
        or group by(component,check)(panopticon:check_votes{cluster="shop",check="space",vote="unheard"}))
-      and on(component,check) (last_over_time(panopticon:check_votes{cluster="shop",check="space",vote="unheard"}[1ms]) and on() last_over_time(panopticon:untrusted{cluster="shop",reason="none"}[1ms]))
+      and on(component,check) (last_over_time(panopticon:check_votes{cluster="shop",check="space",vote="unheard"}[1ms]) and on() last_over_time(panopticon:untrusted{cluster="shop",reason="none"}[1ms]))) >= scalar(3 * (max(panopticon_numbers:last_data{cluster="shop"}) < bool time() - 86400) or vector(0))
      or label_replace(label_replace(vector(2), "check","space","",""), "component","db","","")
   # Hold times: a worse rating counts when it has lasted for 'for' (min_over_time), and a better one after
   # 'recover-for' (max_over_time). In the first 'for' after a start with an empty store (nothing at 'offset'),
@@ -140,10 +147,10 @@ groups:
     labels: {cluster: shop}
     expr: |-
      max by(component,check)(min_over_time(panopticon:check_measured_rating{cluster="shop"}[60001ms])) and on(component,check) last_over_time(panopticon:check_measured_rating{cluster="shop"}[1ms])
-     or (0 * group by(component,check)(sum by(component,check)(panopticon:check_votes{cluster="shop",check="up",vote!="0"}) == 0)
+     or ((0 * group by(component,check)(sum by(component,check)(panopticon:check_votes{cluster="shop",check="up",vote!="0"}) == 0)
        or 3 * group by(component,check)(2 * sum by(component,check)(panopticon:check_votes{cluster="shop",check="up",vote="0"}) <= sum by(component,check)(panopticon:check_votes{cluster="shop",check="up"}))
        or group by(component,check)(panopticon:check_votes{cluster="shop",check="up",vote="unheard"}))
-      and on(component,check) (last_over_time(panopticon:check_votes{cluster="shop",check="up",vote="unheard"}[1ms]) and on() last_over_time(panopticon:untrusted{cluster="shop",reason="none"}[1ms]))
+      and on(component,check) (last_over_time(panopticon:check_votes{cluster="shop",check="up",vote="unheard"}[1ms]) and on() last_over_time(panopticon:untrusted{cluster="shop",reason="none"}[1ms]))) >= scalar(3 * (max(panopticon_numbers:last_data{cluster="shop"}) < bool time() - 86400) or vector(0))
      or label_replace(label_replace(vector(2), "check","up","",""), "component","web","","")
 
   # The own rating of a component is its worst check.
@@ -167,7 +174,8 @@ groups:
   - record: panopticon:root_cause
     labels: {cluster: shop}
     expr: |-
-     max by(component)(panopticon:check_rating{cluster="shop"} and on(component,check) last_over_time(panopticon:check_votes{cluster="shop",vote="0"}[1ms])
+     max by(component)(panopticon:check_rating{cluster="shop"} >= scalar(3 * (max(panopticon_numbers:last_data{cluster="shop"}) < bool time() - 86400) or vector(0))
+      and on(component,check) last_over_time(panopticon:check_votes{cluster="shop",vote="0"}[1ms])
      or panopticon:check_rating{cluster="shop"} != 2 and on(component,check) last_over_time(panopticon:check_measured_rating{cluster="shop"}[1ms]))
      > (label_replace(max(last_over_time(panopticon:component_own_rating{cluster="shop",component="db"}[1ms])) >= bool 2, "component","web","","")
      or 0 * group by(component)(panopticon:check_rating{cluster="shop"}))
@@ -181,7 +189,8 @@ groups:
     labels: {cluster: shop, component: source}
     expr: |-
      vector(2)
-     unless on() (count(max by(component,check)(panopticon:check_rating{cluster="shop"} and on(component,check) last_over_time(panopticon:check_votes{cluster="shop",vote="0"}[1ms])
+     unless on() (count(max by(component,check)(panopticon:check_rating{cluster="shop"} >= scalar(3 * (max(panopticon_numbers:last_data{cluster="shop"}) < bool time() - 86400) or vector(0))
+        and on(component,check) last_over_time(panopticon:check_votes{cluster="shop",vote="0"}[1ms])
        or panopticon:check_rating{cluster="shop"} != 2 and on(component,check) last_over_time(panopticon:check_measured_rating{cluster="shop"}[1ms]))) >= 2
       and on() last_over_time(panopticon:check_votes{cluster="shop",vote=~"0|1|2|3"}[1ms]) > 0
       and on() last_over_time(panopticon:untrusted{cluster="shop",reason="none"}[1ms]))

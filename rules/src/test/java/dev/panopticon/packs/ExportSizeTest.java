@@ -26,12 +26,12 @@ class ExportSizeTest {
 
   /** Keeps the rules from growing unnoticed. */
   @Test
-  void export_tenCommonPacks_takesLessThan160Kilobytes() {
+  void export_tenCommonPacks_takesLessThan195Kilobytes() {
     Path file = Path.of("src", "test", "resources", "ten-packs.yaml");
 
     RuleExport export = RuleExport.of(List.of(file), Map.of(), ExportOptions.defaults());
 
-    assertThat(export.files().get("site.rules.yml")).hasSizeLessThan(160_000);
+    assertThat(export.files().get("site.rules.yml")).hasSizeLessThan(195_000);
   }
 
   /** Without {@code join-on} or {@code fold}, a check of several queries may need four rules. */

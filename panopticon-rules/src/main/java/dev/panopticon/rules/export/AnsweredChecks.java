@@ -17,8 +17,7 @@ final class AnsweredChecks {
   /** Returns those of the ratings, which are of the checks of these components. */
   static Promql among(Series ratings, List<Component> components, Ruler ruler) {
     Promql answered =
-        ratings
-            .select()
+        StoreWithoutData.withoutUnproved(ruler, ratings.select())
             .and(
                 on(CheckSeries.ID),
                 ruler.fresh(

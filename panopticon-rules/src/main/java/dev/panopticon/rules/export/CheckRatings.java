@@ -30,6 +30,7 @@ record CheckRatings(CheckBatch batch, List<ExportedCheck> checks, Set<String> ki
 
   /**
    * Returns a series with the rating of each check, except those left out or without current votes.
+   * In a store without data, only critical checks have one.
    */
   static Promql of(CheckBatch batch, List<ExportedCheck> wanted) {
     List<ExportedCheck> checks = wanted.stream().filter(check -> !check.isLeftOut()).toList();
@@ -39,7 +40,7 @@ record CheckRatings(CheckBatch batch, List<ExportedCheck> checks, Set<String> ki
     List<Promql> ratings = new ArrayList<>();
     grouped(checks, exported -> exported.check().atMost().orElse(Rating.CRITICAL))
         .forEach((cap, group) -> ratings.add(RatingValue.atMost(cap, uncapped(batch, group))));
-    return Promql.union(ratings);
+    return StoreWithoutData.withoutUnproved(batch.ruler(), Promql.union(ratings));
   }
 
   /** Returns the ratings before {@code at-most} applies. */

@@ -27,10 +27,15 @@ record CheckSelector(
   /** Returns the selectors in the queries of a check. */
   static List<CheckSelector> of(Ruler ruler, Check check) {
     return check.queries().stream()
-        .map(query -> UserQuery.of(ruler.withNativeHistograms(query.text()), ""))
-        .flatMap(query -> query.selectors().stream().map(one -> of(query, one)))
+        .flatMap(query -> of(ruler.withNativeHistograms(query.text())).stream())
         .distinct()
         .toList();
+  }
+
+  /** Returns the selectors in a query. */
+  static List<CheckSelector> of(String text) {
+    UserQuery query = UserQuery.of(text, "");
+    return query.selectors().stream().map(one -> of(query, one)).toList();
   }
 
   /** Returns no selectors for a check that is left out, which reads nothing. */

@@ -52,14 +52,15 @@ final class ComponentChecks {
   }
 
   /** Returns all checks, including those that are left out. */
-  List<ExportedCheck> checks() {
+  List<ExportedCheck> checks(CheckSources.Finder sources) {
     return component.checks().stream()
         .map(
-            check ->
-                new ExportedCheck(
-                    component,
-                    check,
-                    Optional.ofNullable(translated.get(check.id())).map(CheckRules::votes)))
+            check -> {
+              Optional<VotesRule> votes =
+                  Optional.ofNullable(translated.get(check.id())).map(CheckRules::votes);
+              return new ExportedCheck(
+                  component, check, votes, votes.flatMap(any -> sources.of(component, check)));
+            })
         .toList();
   }
 

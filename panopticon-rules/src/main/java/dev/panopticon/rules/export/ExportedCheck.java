@@ -14,16 +14,20 @@ final class ExportedCheck {
   private final Component component;
   private final Check check;
   private final Optional<VotesRule> votes;
+  private final Optional<CheckSources> sources;
 
   /**
    * Creates it.
    *
    * @param votes empty if the check has no translation and is left out
+   * @param sources empty if the check keeps no fault when it loses samples
    */
-  ExportedCheck(Component component, Check check, Optional<VotesRule> votes) {
+  ExportedCheck(
+      Component component, Check check, Optional<VotesRule> votes, Optional<CheckSources> sources) {
     this.component = component;
     this.check = check;
     this.votes = votes;
+    this.sources = sources;
   }
 
   /** Groups checks by a key, in the order in which the keys first occur. */
@@ -43,6 +47,10 @@ final class ExportedCheck {
 
   Check check() {
     return check;
+  }
+
+  Optional<CheckSources> sources() {
+    return sources;
   }
 
   boolean isLeftOut() {

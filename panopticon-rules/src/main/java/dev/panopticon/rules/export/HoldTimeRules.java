@@ -51,25 +51,28 @@ record HoldTimeRules(CheckBatch batch) {
     List<ExportedCheck> held = batch.checks(HoldTimeRules::isHeld);
     List<ExportedCheck> direct = batch.checks(one -> !isHeld(one));
 
+    KeptFaults kept = KeptFaults.of(batch);
+
     List<RecordingRule> rules = new ArrayList<>();
     List<Promql> ratings = new ArrayList<>();
     if (!held.isEmpty()) {
       HeldRatings inEffect = new HeldRatings(batch, held);
-      rules.addAll(measured(inEffect));
+      rules.addAll(measured(inEffect, kept));
       ratings.add(inEffect.expression());
     }
     if (!direct.isEmpty()) {
-      ratings.add(CheckRatings.of(batch, direct));
+      ratings.add(kept.apply(CheckRatings.of(batch, direct), direct));
     }
     rules.add(
         rule(Series.CHECK_RATING, ratings, direct).withComment(held.isEmpty() ? "" : once(HELD)));
     rules.set(0, rules.get(0).withComment(once(FROM_VOTES)));
+    rules.addAll(0, kept.rules());
     return rules;
   }
 
   /** Returns the comments for the top of a file that has many of these rules. */
   static String legend(Ruler ruler) {
-    return ruler.isInOrder() ? "" : "\n" + FROM_VOTES + "\n" + HELD;
+    return ruler.isInOrder() ? "" : "\n" + FROM_VOTES + "\n" + HELD + "\n" + KeptFaults.LEGEND;
   }
 
   private String once(String comment) {
@@ -80,16 +83,18 @@ record HoldTimeRules(CheckBatch batch) {
     return areNeeded(one.check()) && !one.isLeftOut();
   }
 
-  private List<RecordingRule> measured(HeldRatings inEffect) {
+  private List<RecordingRule> measured(HeldRatings inEffect, KeptFaults kept) {
     List<ExportedCheck> withGrace = inEffect.having(HoldTimeRules::grace);
     List<ExportedCheck> others = batch.checks(one -> isHeld(one) && grace(one.check()).isZero());
     List<RecordingRule> rules = new ArrayList<>();
     List<Promql> measured = new ArrayList<>();
     if (!others.isEmpty()) {
-      measured.add(CheckRatings.of(batch, others));
+      measured.add(kept.apply(CheckRatings.of(batch, others), others));
     }
     if (!withGrace.isEmpty()) {
-      rules.add(batch.rule(Series.ANSWERED_RATING, CheckRatings.of(batch, withGrace)));
+      rules.add(
+          batch.rule(
+              Series.ANSWERED_RATING, kept.apply(CheckRatings.of(batch, withGrace), withGrace)));
       CheckSeries own = batch.all(Series.ANSWERED_RATING);
       measured.add(own.select().by("max", ID).and(on(ID), own.each(batch.ruler()::fresh)));
       measured.add(inEffect.lastAnswers());

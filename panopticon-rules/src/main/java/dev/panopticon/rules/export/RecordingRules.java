@@ -28,6 +28,7 @@ final class RecordingRules {
   private final Cluster cluster;
   private final RuleGroups groups;
   private final UntrustedJobs untrusted;
+  private final CheckSources.Finder sources;
   private final Map<String, ComponentChecks> checks = new LinkedHashMap<>();
   private final List<Problem> refused = new ArrayList<>();
 
@@ -48,9 +49,11 @@ final class RecordingRules {
                 + CheckComment.LEGEND
                 + HoldTimeRules.legend(ruler));
     this.untrusted = UntrustedJobs.of(ruler, cluster);
+    this.sources = new CheckSources.Finder(ruler, cluster);
     if (ruler.isInOrder()) {
       addChecksTogether(loaded);
     } else {
+      addLastData();
       loaded.components().forEach(this::addChecksApart);
     }
     addComponents();
@@ -83,7 +86,12 @@ final class RecordingRules {
     loaded.components().forEach(component -> all.addAll(addVotes(component)));
     CheckBatch batch = new CheckBatch(ruler, ruler.series(Series.CHECK_RATING), all);
     groups.add(block(SharedRules.unheard(batch)));
+    addLastData();
     addRatings(batch);
+  }
+
+  private void addLastData() {
+    StoreWithoutData.rule(ruler, cluster).ifPresent(rule -> groups.add(block(List.of(rule))));
   }
 
   private void addChecksApart(LoadedComponent loaded) {
@@ -104,7 +112,7 @@ final class RecordingRules {
         new ComponentChecks(untrusted, cluster.hostLabel(), loaded, refused::add);
     checks.put(loaded.component().id(), translated);
     translated.voteRules().forEach(rules -> groups.add(block(rules)));
-    return translated.checks();
+    return translated.checks(sources);
   }
 
   private void addRatings(CheckBatch batch) {

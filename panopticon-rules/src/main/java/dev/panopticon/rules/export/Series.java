@@ -30,6 +30,12 @@ record Series(String metric, List<LabelMatcher> labels, List<LabelMatcher> exclu
   static final String NO_VOTES = "panopticon:no_votes";
   static final String UNTRUSTED_JOBS = "panopticon:untrusted";
 
+  // Intermediate series, which only other rules read.
+  static final String LAST_DATA = "panopticon_numbers:last_data";
+  static final String TARGETS = "panopticon_numbers:targets";
+  static final String SOURCES = "panopticon_numbers:sources";
+  static final String KEPT = "panopticon_numbers:kept";
+
   static final String COMPONENT = "component";
   static final String CHECK = "check";
   static final String MATCH = "match";

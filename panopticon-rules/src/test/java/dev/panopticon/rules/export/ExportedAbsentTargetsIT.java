@@ -43,8 +43,9 @@ class ExportedAbsentTargetsIT {
           one is down            | 1 | up{A} 1; up{B} 0                | up       | WARNING
           one starts             | 1 | up{A} 1; up{B} 0; starting{B} 1 | up       | HEALTHY
           the only one starts    | 1 | up{B} 0; starting{B} 1          | up       | CRITICAL
-          none is needed         | 0 | other{A} 1                      | up       | HEALTHY
-          no request is expected | 0 | other{A} 1                      | requests | HEALTHY
+          none is needed         | 0 | wanted{A} 1                     | up       | HEALTHY
+          no request is expected | 0 | wanted{A} 1                     | requests | HEALTHY
+          the store has no data  | 0 | other{A} 1                      | requests | UNKNOWN
           another check misses it| 0 | other{A} 1                      | wanted   | CRITICAL
           the only one is down   | 0 | up{A} 0                         | up       | CRITICAL
           """)

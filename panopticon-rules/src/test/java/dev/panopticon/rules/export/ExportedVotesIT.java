@@ -267,7 +267,7 @@ class ExportedVotesIT {
   void numbers_leftOverFromBeforeARestart_doNotVote() throws Exception {
     String rules =
         rules("queries: { a: a, b: b }; absent: 0; healthy: a == 1", ExportOptions.defaults());
-    String metric = rules.replaceFirst("(?s).*record: (panopticon_numbers:\\w+)\n.*", "$1");
+    String metric = rules.replaceFirst("(?s).*record: (panopticon_numbers:[0-9a-f]{8})\n.*", "$1");
     List<Sample> leftOver =
         Stream.of("a", "b", ":heard")
             .map(name -> Labels.of(metric, "_host", "n1", NumberSeries.NAME, name))

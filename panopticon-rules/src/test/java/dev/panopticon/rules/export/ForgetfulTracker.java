@@ -17,11 +17,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A tracker that remembers what exported rules do: the ratings of checks, but nothing about their
- * voters. So each vote is that of a single evaluation, and a good round restarts {@code for}.
+ * A tracker that remembers the ratings of checks, but nothing about their voters. So each vote is
+ * that of a single evaluation, and a good round restarts {@code for}.
  */
 final class ForgetfulTracker {
   private TrackerState state = TrackerState.empty();
+
+  /**
+   * Returns rules that keep no fault either, for steps that have nothing to do with each other.
+   * {@link KeptFaultsIT} tests that memory.
+   */
+  static String withoutKeptFaults(String rules) {
+    return rules.replace("- record: " + Series.KEPT, "- record: unread");
+  }
 
   ClusterStatus track(Cluster cluster, Snapshot snapshot) {
     Map<Subject, CheckMemory> checks = new LinkedHashMap<>(state.checks());

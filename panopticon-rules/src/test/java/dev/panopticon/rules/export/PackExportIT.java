@@ -224,7 +224,8 @@ class PackExportIT {
 
     List<RecordedVerdicts> recorded =
         promtool.evaluate(
-            shifted, snapshots.stream().map(snapshot -> samples(snapshot, standIns)).toList());
+            ForgetfulTracker.withoutKeptFaults(shifted),
+            snapshots.stream().map(snapshot -> samples(snapshot, standIns)).toList());
 
     ForgetfulTracker tracker = new ForgetfulTracker();
     Differences differences = new Differences();

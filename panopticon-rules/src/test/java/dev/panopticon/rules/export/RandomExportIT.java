@@ -133,7 +133,9 @@ class RandomExportIT {
     Path file = Files.writeString(folder.resolve("cluster.yaml"), random.yaml());
     Cluster cluster = RuleFiles.load(file);
     String rules = RuleExport.of(List.of(file), Map.of(), options).files().get("random.rules.yml");
-    List<RecordedVerdicts> recorded = Promtool.alternating(folder, seed / 2).evaluate(rules, steps);
+    List<RecordedVerdicts> recorded =
+        Promtool.alternating(folder, seed / 2)
+            .evaluate(ForgetfulTracker.withoutKeptFaults(rules), steps);
 
     Set<String> joined = joinedOnKnownLabels(cluster);
     ForgetfulTracker tracker = new ForgetfulTracker();

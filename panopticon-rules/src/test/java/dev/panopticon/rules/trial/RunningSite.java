@@ -119,7 +119,8 @@ record RunningSite(RuleTest test, Cluster cluster, Snapshot last) {
     return test.steps().get(test.steps().size() - 1).samples().series().orElseThrow();
   }
 
-  private TestSeries continued(Loss loss) {
+  /** Returns the series of a test that has some, from its start until long after its last step. */
+  TestSeries continued(Loss loss) {
     Duration interval = written().interval();
     int known = (int) (last.at().toEpochMilli() / interval.toMillis()) + 1;
     int more = (int) LONGEST.dividedBy(interval);

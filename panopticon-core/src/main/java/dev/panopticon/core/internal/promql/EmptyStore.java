@@ -20,6 +20,16 @@ final class EmptyStore {
 
   /** Returns a test for the values that the query may return although it finds no series. */
   static DoublePredicate mayReturn(PromqlExpression query) {
+    Set<Double> values = values(query);
+    return value -> values.containsAll(ANY) || values.contains(value);
+  }
+
+  /** Returns whether the query may return a sample although it finds no series. */
+  static boolean mayAnswer(PromqlExpression query) {
+    return !values(query).isEmpty();
+  }
+
+  private static Set<Double> values(PromqlExpression query) {
     IdentityHashMap<PromqlExpression, Set<Double>> known = new IdentityHashMap<>();
     List<PromqlExpression> parts = query.all();
     // Operands come first, without recursion, because the tree of a long sum is deep.
@@ -27,8 +37,7 @@ final class EmptyStore {
       PromqlExpression part = parts.get(i);
       known.put(part, values(part, part.operands().stream().map(known::get).toList()));
     }
-    Set<Double> values = known.getOrDefault(query, ANY);
-    return value -> values.containsAll(ANY) || values.contains(value);
+    return known.getOrDefault(query, ANY);
   }
 
   private static Set<Double> values(PromqlExpression part, List<Set<Double>> operands) {

@@ -362,6 +362,11 @@ public final class QueryFacts {
     return parsed().map(query -> EmptyStore.mayReturn(query.root())).orElse(value -> false);
   }
 
+  /** Returns whether it may return a sample although it finds no series. */
+  public boolean mayAnswerWithoutSeries() {
+    return parsed().filter(query -> EmptyStore.mayAnswer(query.root())).isPresent();
+  }
+
   /** Returns the excuse, if it is a selector of {@code up} that leaves out some targets. */
   public Optional<Excuse> excuse() {
     return Optional.ofNullable(excuse);
