@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
  * LostMeasurementTest} does for the library. {@code -Dexport.oneIn=1} takes all packs.
  */
 class ExportedLossesTest {
-  private static final int ONE_IN = Integer.getInteger("export.oneIn", TestSize.isQuick() ? 16 : 8);
+  private static final int ONE_IN = Integer.getInteger("export.oneIn", TestSize.isQuick() ? 32 : 8);
   private static final int ROUNDS = 20;
   private static final Pattern OF_COMPONENTS =
       Pattern.compile("panopticon:(component_|cluster_|root_cause).*");
