@@ -22,16 +22,6 @@ samples: |
   container_health_state{job="cadvisor",instance="a:8080",id="/system.slice"} 0
   container_memory_working_set_bytes{job="cadvisor",instance="a:8080",id="/system.slice"} 9
   container_spec_memory_limit_bytes{job="cadvisor",instance="a:8080",id="/system.slice"} 1
-answer:                   # series/containers.yaml runs these queries
-  containers/sight: &none "# no sample"
-  containers/majority/running: |
-    n{instance="a:8080",name="web"} 1
-    n{instance="a:8080",name="worker"} 1
-    n{instance="b:8080",name="web"} 1
-  containers/majority/down: *none
-  containers/running/blind: *none
-  containers/crashes: *none
-  containers/health/unread: *none
 tests:
   all containers run:
     parameters: &usual { containers: 3 }
@@ -131,44 +121,3 @@ tests:
       'container_memory_working_set_bytes{job="cadvisor",instance="a:8080",id="/docker/14",name="web"}': 1500
       'container_spec_memory_limit_bytes{job="cadvisor",instance="a:8080",id="/docker/14",name="web"}': 4000
     expect: { containers/memory: healthy }
-  cAdvisor has just become blind, and Prometheus still shows its containers:
-    parameters: *usual
-    set: { 'container_last_seen{instance="a:8080"}': 1699999900 }
-    answer:
-      containers/sight: &blind 'n{instance="a:8080"} 1'
-      containers/running/blind: |
-        n{instance="a:8080",name="web"} 1
-        n{instance="a:8080",name="worker"} 1
-    expect: { containers/sight: unknown, containers/running: unknown, containers: unknown }
-  cAdvisor has long been blind:
-    parameters: *usual
-    remove: '{instance="a:8080",id=~".+"}'
-    answer: { containers/sight: *blind }
-    expect: { containers/sight: unknown, containers/running: unknown, containers: unknown }
-  outage, most containers have stopped beside a blind cAdvisor:
-    parameters: *usual
-    set: { container_last_seen: 1699999900 }
-    answer: { containers/sight: 'n{instance="b:8080"} 1', containers/running/blind: 'n{instance="b:8080",name="web"} 1' }
-    expect: { containers/running: critical }
-  without targets, nothing is counted:
-    parameters: *usual
-    remove: 'up{job="cadvisor"}'
-    expect: { containers/majority: unknown }
-  hold times:
-    parameters: *usual
-    steps:
-      - at: 1m
-        answer:
-          containers/sight: *none
-          containers/majority/running: *none
-          containers/crashes: |
-            n{instance="a:8080",name="web"} 3
-            n{instance="a:8080",name="worker"} 1
-            n{instance="b:8080",name="web"} 1
-      - { at: 1m29s, expect: { containers/crashes: healthy } }
-      - { at: 1m30s, expect: { containers/crashes: critical } }
-      - { at: 2m59s, expect: { containers/majority: healthy } }
-      - { at: 3m, expect: { containers/majority: critical } }
-      - { at: 4m, answer: { containers/sight: *blind } }
-      - { at: 4m59s, expect: { containers/sight: healthy } }
-      - { at: 5m, expect: { containers/sight: unknown } }

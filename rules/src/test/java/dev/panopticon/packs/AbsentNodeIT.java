@@ -80,6 +80,8 @@ class AbsentNodeIT {
             ceph.yaml g1: alarms, health, monitors, osds, placement-groups, space
             cloudnative-pg.yaml 10.1.0.1: archiving, has-primary
             consul-servers.yaml c1: autopilot, one-leader, tolerance
+            containers.yaml a: health, memory, running, up
+            containers.yaml b: health, memory, up
             envoy.yaml e1: certificates, clusters
             envoy.yaml e2: certificates
             etcd.yaml m1: one-leader

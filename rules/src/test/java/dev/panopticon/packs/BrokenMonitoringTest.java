@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Failed scrapes alone are not critical while something shows that the system works. */
 class BrokenMonitoringTest {
-  private static final Instant NOW = Instant.ofEpochSecond(1_700_000_200);
+  private static final Instant NOW = Instant.ofEpochSecond(1000);
 
   private static final String CLUSTER =
       """
@@ -105,11 +105,7 @@ class BrokenMonitoringTest {
     Pack pack =
         systems().filter(one -> one.file().equals(name + ".yaml")).findFirst().orElseThrow();
     String samples =
-        """
-        up{%1$s} %2$d
-        container_last_seen{%1$s,name='web'} 1700000000
-        container_last_seen{%1$s,id='/system.slice/docker.service'} 1700000200
-        """
+        "up{%1$s} %2$d\ncontainer_last_seen{%1$s,name='web'} 800\n"
             .formatted("job='%s',instance='%s:1'".formatted(job, host), up);
 
     assertThat(

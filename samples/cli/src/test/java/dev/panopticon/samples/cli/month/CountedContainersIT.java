@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The pack {@code containers.yaml} on the series of each exporter, in a real Prometheus. */
+/** The pack {@code containers-trends.yaml} on the series of each exporter, in a real Prometheus. */
 class CountedContainersIT {
   private static final String RULES =
       """
@@ -22,8 +22,8 @@ class CountedContainersIT {
       cluster: site
       components:
         containers:
-          extends: classpath:containers.yaml
-          with: { containers: 3, container_job: %s }
+          extends: classpath:containers-trends.yaml
+          with: { container_job: %s }
       """;
 
   @TempDir private Path folder;

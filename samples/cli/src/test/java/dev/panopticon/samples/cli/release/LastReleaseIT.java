@@ -39,11 +39,6 @@ class LastReleaseIT {
               Change.WORSE,
               "a router that kept connecting was healthy"),
           new Intended(
-              "check-containers.yaml+running",
-              "running",
-              Change.TO_UNKNOWN,
-              "the containers that a blind cAdvisor did not see had stopped"),
-          new Intended(
               "workloads",
               ".+/endpoints",
               Change.NEWLY_RATED,
@@ -55,7 +50,6 @@ class LastReleaseIT {
   private enum Change {
     BETTER,
     WORSE,
-    TO_UNKNOWN,
     NEWLY_RATED
   }
 
@@ -75,7 +69,6 @@ class LastReleaseIT {
       }
       return was.length() == is.length()
           && IntStream.range(0, was.length())
-              .filter(round -> is.charAt(round) != 'u' || !changes.contains(Change.TO_UNKNOWN))
               .map(round -> ORDER.indexOf(is.charAt(round)) - ORDER.indexOf(was.charAt(round)))
               .allMatch(
                   step -> step == 0 || changes.contains(step > 0 ? Change.WORSE : Change.BETTER));

@@ -49,10 +49,6 @@ final class Observer {
   /** The kind of fact that holds what {@code check} says about a check with a team's limit. */
   static final String ADVICE = "advice";
 
-  /** The queries that were the only one of their check, and must get the numbers that they had. */
-  private static final Map<String, String> RENAMED =
-      Map.of("running/seen", "value", "health/state", "value");
-
   private static final Duration STEP = Duration.ofSeconds(30);
 
   private final Properties facts = new Properties();
@@ -205,7 +201,7 @@ final class Observer {
       for (String name : input.split().map(Question.Split::values).orElse(List.of(input.name()))) {
         input.split().ifPresent(split -> labels.put(split.label(), name));
         values
-            .apply(RENAMED.getOrDefault(check.id() + "/" + name, name))
+            .apply(name)
             .ifPresent(
                 value -> samples.add(Sample.of(Labels.of(labels), Math.min(value, max)).at(at)));
       }
