@@ -44,6 +44,10 @@ final class ChangeFinder {
   /** A fault that keeps spreading starts anew each time, but is looked up at most this often. */
   private static final Duration PAUSE = Duration.ofMinutes(1);
 
+  /** The least time between two ratings of the requests after a change. */
+  private static final Duration RATING_STEP = Duration.ofSeconds(30);
+
+  private static final int MAX_RATINGS = 20;
   private static final int MAX_STEPS = 200;
   private static final int MAX_LOOKUPS = 10;
   private static final int MAX_COMPONENTS = 20;
@@ -65,9 +69,27 @@ final class ChangeFinder {
     Stream<Snapshot> snapshots(Set<Query> queries, Instant from, Instant to, Duration step);
   }
 
-  /** What was found at one time for a fault with this start. */
+  /**
+   * The result of a search at one time for a fault with this start.
+   *
+   * @param hasWorkedSince whether the component has been seen working since, so that its change may
+   *     not explain the next fault
+   */
   private record Lookup(
-      Instant start, Instant at, Optional<RecentChange> change, boolean isAnswered) {
+      Instant start,
+      Instant at,
+      Optional<RecentChange> change,
+      boolean isAnswered,
+      boolean hasWorkedSince) {
+    Lookup after(ComponentStatus suspect) {
+      List<CheckStatus> requests =
+          suspect.checks().stream()
+              .map(CheckStatus::measured)
+              .filter(check -> check.check().meaning() == Meaning.REQUESTS)
+              .toList();
+      return new Lookup(start, at, change, isAnswered, hasWorkedSince || works(requests));
+    }
+
     boolean covers(Instant newStart, ClusterStatus status) {
       // The pauses grow with the age of the fault, to spare a server that is overloaded.
       if (!isAnswered && status.at().isAfter(at.plus(Duration.between(start, at).dividedBy(4)))) {
@@ -75,7 +97,10 @@ final class ChangeFinder {
       }
       return start.equals(newStart)
           || status.at().isBefore(at.plus(PAUSE))
-          || change.filter(one -> one.fits(newStart, status.cluster().together())).isPresent();
+          || change
+              .filter(one -> !hasWorkedSince || one.isHarmless())
+              .filter(one -> one.fits(newStart, status.cluster().together()))
+              .isPresent();
     }
   }
 
@@ -112,7 +137,7 @@ final class ChangeFinder {
         }
       }
       if (lookup != null) {
-        next.put(id, lookup);
+        next.put(id, lookup.after(suspect));
         lookup.change().ifPresent(change -> changes.put(id, change));
       }
     }
@@ -241,7 +266,8 @@ final class ChangeFinder {
         start,
         status.at(),
         change,
-        isRead && change.filter(one -> one.outcome() == Outcome.UNANSWERED).isEmpty());
+        isRead && change.filter(one -> one.outcome() == Outcome.UNANSWERED).isEmpty(),
+        /* hasWorkedSince= */ false);
   }
 
   private static boolean isAnswered(List<Snapshot> snapshots, Set<Query> queries) {
@@ -251,15 +277,14 @@ final class ChangeFinder {
   }
 
   /**
-   * Returns whether a component still served its requests, or passed the probe that now fails, a
-   * minute or more after its own change.
+   * Returns whether a component served its requests, or passed the probe that now fails, at any
+   * time from a minute after its own change until the fault began.
    */
   private static Outcome outcome(
       RecentChange change, ComponentStatus suspect, String hostLabel, Instant start, Past past) {
     Component changed = suspect.component();
-    Instant before =
-        Collections.max(
-            List.of(start.minus(RecentChange.MAX_DELAY), change.at().plus(Signs.HARMLESS_AFTER)));
+    Instant first = change.at().plus(Signs.HARMLESS_AFTER);
+    Instant last = Collections.max(List.of(start.minus(RecentChange.MAX_DELAY), first));
     List<Check> symptoms =
         Stream.concat(
                 changed.checks().stream().filter(check -> check.meaning() == Meaning.REQUESTS),
@@ -270,25 +295,38 @@ final class ChangeFinder {
     if (symptoms.isEmpty()
         || !change.isDeliberate()
         || !change.component().equals(changed.id())
-        || !before.isBefore(start)) {
+        || !last.isBefore(start)) {
       return Outcome.SUSPECT;
     }
+    // One cheap query usually decides.
+    Outcome justBefore = outcome(symptoms, hostLabel, last, last, past);
+    return justBefore == Outcome.SUSPECT && first.isBefore(last)
+        ? outcome(symptoms, hostLabel, first, last, past)
+        : justBefore;
+  }
+
+  private static Outcome outcome(
+      List<Check> symptoms, String hostLabel, Instant from, Instant to, Past past) {
     Set<Query> queries = new LinkedHashSet<>();
     symptoms.forEach(check -> queries.addAll(check.queries()));
-    List<Snapshot> snapshots = snapshots(past, queries, before, before, PAUSE);
-    List<CheckStatus> rated =
-        snapshots.stream()
-            .flatMap(snapshot -> symptoms.stream().map(check -> check.rate(snapshot, hostLabel)))
-            .toList();
+    Duration step = Duration.ofSeconds(Duration.between(from, to).toSeconds() / MAX_RATINGS + 1);
+    List<Snapshot> snapshots =
+        snapshots(past, queries, from, to, Collections.max(List.of(step, RATING_STEP)));
     boolean hasWorked =
-        rated.stream().allMatch(check -> check.rating().isHealthy())
-            && rated.stream().anyMatch(ChangeFinder::showsWork);
+        snapshots.stream()
+            .map(snapshot -> symptoms.stream().map(one -> one.rate(snapshot, hostLabel)).toList())
+            .anyMatch(ChangeFinder::works);
     if (hasWorked) {
       return Outcome.WORKED;
     }
     return !snapshots.isEmpty() && isAnswered(snapshots, queries)
         ? Outcome.SUSPECT
         : Outcome.UNANSWERED;
+  }
+
+  private static boolean works(List<CheckStatus> symptoms) {
+    return symptoms.stream().allMatch(check -> check.rating().isHealthy())
+        && symptoms.stream().anyMatch(ChangeFinder::showsWork);
   }
 
   private static boolean showsWork(CheckStatus healthy) {

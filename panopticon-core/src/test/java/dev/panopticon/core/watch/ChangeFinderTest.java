@@ -150,6 +150,23 @@ class ChangeFinderTest {
     assertThat(found).extracting(Cause::id).containsExactly(causes.split(" ", -1));
   }
 
+  /** The errors of web come and go at the given times. The cache dies at 0. */
+  @ParameterizedTest
+  @CsvSource({"-45, cache", "-200, cache", "-270, cache web", "-290 -150 -100, cache"})
+  void release_isClearedByWorkAtAnyTimeAfterIt(String errors, String causes) {
+    events.addAll(List.of("web version a -300", "cache errors a 0", "cache errors b 0"));
+    for (String second : errors.split(" ", -1)) {
+      events.add("web errors a " + second);
+    }
+    events.add("web errors b 0");
+
+    for (int second = -315; second < 0; second += 15) {
+      round(second);
+    }
+
+    assertThat(round(0).causes()).extracting(Cause::id).containsOnly(causes.split(" ", -1));
+  }
+
   private ClusterStatus round(int seconds) {
     return finder.addTo(track(seconds), this::past, () -> false);
   }
