@@ -4,6 +4,8 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Check.ExporterSignal;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Meaning;
+import dev.panopticon.core.check.Measure;
+import dev.panopticon.core.check.Question;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.internal.lazy.WeakCache;
 import dev.panopticon.core.internal.promql.QueryFacts;
@@ -64,6 +66,12 @@ public final class Signs {
   /** Returns whether a check rates the pods of Kubernetes workloads. */
   public static boolean isOfWorkloads(Check check) {
     return check.meaning() == Meaning.PODS || check.meaning() == Meaning.WORKLOADS;
+  }
+
+  /** Returns whether a check rates the conditions of Kubernetes nodes. */
+  public static boolean ratesKubernetesNodes(Check check) {
+    return check.queries().stream()
+        .anyMatch(query -> QueryFacts.of(query.text()).isSelectorOf(Conventions.NODE_CONDITION));
   }
 
   /** Returns whether a check needs the list of workloads from kube-state-metrics or cAdvisor. */
@@ -158,6 +166,25 @@ public final class Signs {
         .flatMap(query -> QueryFacts.of(query.text()).ranges().stream())
         .min(Comparator.naturalOrder())
         .orElse(Duration.ZERO);
+  }
+
+  /**
+   * Returns whether the fault of a check is one of the present, although its queries have ranges.
+   * Either its value is a query without one, or it asks what is missing now, as {@code
+   * max_over_time(x[5m]) unless x} does.
+   */
+  public static boolean ratesThePresent(Check check) {
+    Question question = check.question();
+    String value = question.value().map(Measure::text).orElse("");
+    return question.inputs().stream()
+            .filter(input -> input.name().equals(value))
+            .anyMatch(input -> input.alternatives().stream().allMatch(Signs::lacksRanges))
+        || check.queries().stream()
+            .anyMatch(query -> QueryFacts.of(query.text()).findsMissingSeries());
+  }
+
+  private static boolean lacksRanges(Query query) {
+    return QueryFacts.of(query.text()).ranges().isEmpty();
   }
 
   /** Returns the votes of a check; none if it was not answered. */

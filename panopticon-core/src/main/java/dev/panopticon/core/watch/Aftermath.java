@@ -16,6 +16,7 @@ import dev.panopticon.core.watch.TrackerState.CheckMemory;
 import dev.panopticon.core.watch.TrackerState.Tracked;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,13 +61,29 @@ record Aftermath(TrackerState before, Cluster cluster, Instant at) {
     boolean hasWaitedSinceOutage =
         !memory.standing().isEmpty()
             && endsOfOutages(component, range)
-                .anyMatch(
-                    end ->
-                        memory.standing().values().stream().allMatch(start -> start.isBefore(end)));
+                .filter(end -> memory.standing().values().stream().allMatch(end::isAfter))
+                .anyMatch(end -> mayOnlySeeOutage(subject, check, range, end));
     return hasWaitedSinceOutage
         || (memory.measured() == Rating.UNKNOWN && lacksShortWindow(check))
-        || isLate(component, check, range)
+        || isLate(component, check, memory, range)
         || (lacksRate(check) && hasReturned(component, range, rated));
+  }
+
+  /**
+   * Returns whether the fault of a check may be nothing but an outage that has ended. A range that
+   * outlasts the excuse would raise its alarm anyway, so that waiting could only delay a real one.
+   */
+  private boolean mayOnlySeeOutage(
+      Subject subject, CheckStatus check, Duration range, Instant end) {
+    boolean hasNewStart =
+        Signs.votes(check).silent() == 0
+            && before.faults().stream()
+                .filter(fault -> Subject.check(fault.component(), fault.check()).equals(subject))
+                .anyMatch(fault -> fault.since().isAfter(end.plus(LATE)));
+    return !Signs.provesFault(check)
+        || (range.compareTo(cluster.together()) <= 0
+            && !hasNewStart
+            && !Signs.ratesThePresent(check.check()));
   }
 
   /**
@@ -127,9 +144,15 @@ record Aftermath(TrackerState before, Cluster cluster, Instant at) {
 
   /**
    * Failures that go on are a new outage, so a critical rating does not wait for the whole range.
+   * Nor does a warning that began after the late requests had been counted.
    */
-  private boolean isLate(Component component, CheckStatus check, Duration range) {
-    Duration within = check.rating() == Rating.CRITICAL ? LATE : LATE.plus(range);
+  private boolean isLate(
+      Component component, CheckStatus check, CheckMemory memory, Duration range) {
+    Duration waited = Duration.between(memory.standing().getOrDefault(check.rating(), at), at);
+    Duration within =
+        check.rating() == Rating.CRITICAL
+            ? LATE
+            : LATE.plus(Collections.min(List.of(range, waited)));
     return countsRequests(check)
         && !check.check().holdTimes().worse().isZero()
         && cluster.components().stream().anyMatch(other -> wasRepaired(other, component, within));

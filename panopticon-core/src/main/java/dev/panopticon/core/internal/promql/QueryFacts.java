@@ -320,6 +320,26 @@ public final class QueryFacts {
     return ranges;
   }
 
+  /** Returns whether it takes the present series of a metric away from those of a range. */
+  public boolean findsMissingSeries() {
+    return tree().stream()
+        .flatMap(whole -> whole.all().stream())
+        .anyMatch(part -> part instanceof Binary binary && findsMissingSeries(binary));
+  }
+
+  private static boolean findsMissingSeries(Binary binary) {
+    PromqlExpression present = binary.right();
+    if (!binary.operator().equals("unless")
+        || present.has(Range.class)
+        || present.has(Shifted.class)) {
+      return false;
+    }
+    List<String> names = metrics(present.selectors());
+    return binary.left().all().stream()
+        .filter(Range.class::isInstance)
+        .anyMatch(range -> metrics(range.selectors()).stream().anyMatch(names::contains));
+  }
+
   /** Returns its longest range or offset, which is a measure of its cost. */
   public Duration longest() {
     return longest;

@@ -55,6 +55,9 @@ public final class Conventions {
   /** The metric that is 1 if a probe of the blackbox exporter has passed. */
   public static final String PROBE_SUCCESS = "probe_success";
 
+  /** The metric by which Kubernetes says whether a node is ready. */
+  public static final String NODE_CONDITION = "kube_node_status_condition";
+
   /** The metric of a probe that is 0 if the name could not be resolved. */
   public static final String PROBE_PROTOCOL = "probe_ip_protocol";
 
