@@ -58,7 +58,14 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
             Map.of(),
             FlappingDetector.none(),
             List.of());
-    return next(Rating.HEALTHY, healthy, raw, at, /* isAftermath= */ false, /* isByShare= */ false);
+    return next(
+        Rating.HEALTHY,
+        healthy,
+        raw,
+        at,
+        /* isAftermath= */ false,
+        /* isByShare= */ false,
+        Instant.MIN);
   }
 
   /**
@@ -67,6 +74,7 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
    * @param isAftermath whether its queries may still see an outage that has ended, or only a pause
    *     in one that has not
    * @param isByShare whether it is a probe whose share of failures counts, as in {@link Streaks}
+   * @param unknownUntil the last time at which its rating was unknown
    */
   static HoldTimeFilter next(
       Rating inEffect,
@@ -74,7 +82,8 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
       CheckStatus raw,
       Instant at,
       boolean isAftermath,
-      boolean isByShare) {
+      boolean isByShare,
+      Instant unknownUntil) {
     HoldTimes times = raw.check().holdTimes();
     Optional<Known> standIn = raw.isAnswered() ? Optional.empty() : usable(before, raw.check(), at);
     Rating measured = standIn.map(Known::rating).orElse(raw.rating());
@@ -92,7 +101,7 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
                 before.changes(), measured != before.measured(), at, times.flapping());
     boolean hovers =
         mayHover && inEffect == Rating.WARNING && measured.isHealthy() && changes.at().size() > 1;
-    Streaks streaks = Streaks.next(inEffect, before, raw, at, isByShare);
+    Streaks streaks = Streaks.next(inEffect, before, raw, at, isByShare, unknownUntil);
 
     Rating ofStreaks =
         raw.isAnswered() ? streaks.rating(inEffect, times.worse(), at, isByShare) : Rating.HEALTHY;

@@ -58,9 +58,18 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
 
   private static final int PAUSES_TO_RECOVER = 8;
 
-  /** Returns the streaks after a measurement. A failed query counts as no failure. */
+  /**
+   * Returns the streaks after a measurement. A failed query counts as no failure.
+   *
+   * @param unknownUntil the last time at which the rating of the check was unknown
+   */
   static Streaks next(
-      Rating inEffect, CheckMemory before, CheckStatus raw, Instant at, boolean isByShare) {
+      Rating inEffect,
+      CheckMemory before,
+      CheckStatus raw,
+      Instant at,
+      boolean isByShare,
+      Instant unknownUntil) {
     HoldTimes hold = raw.check().holdTimes();
     if (hold.worse().isZero()
         || !hold.better().isZero()
@@ -83,6 +92,9 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
       if (!streak.isEmpty()) {
         failing.addAll(before.failing());
       }
+      if (fails && isByShare && isPaused(streak)) {
+        closeGap(streak, hold.worse(), unknownUntil, at);
+      }
       if (fails == (streak.size() % 2 == 0)) {
         streak.add(at);
       }
@@ -97,6 +109,25 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
       failing.retainAll(names(raw)); // replaced instances must not pile up
     }
     return new Streaks(times, List.copyOf(failing));
+  }
+
+  /**
+   * A gap in the samples does not show that a flaky probe makes long pauses, which would delay its
+   * recovery. So a pause with a gap counts only as long as the one before.
+   */
+  private static void closeGap(
+      List<Instant> paused, Duration holdTime, Instant unknownUntil, Instant at) {
+    int last = paused.size() - 1;
+    if (paused.size() >= RETURNED_TWICE
+        && unknownUntil.isAfter(paused.get(last))
+        && lead(paused, holdTime, paused.get(last), /* isByShare= */ true).compareTo(holdTime)
+            >= 0) {
+      Duration usual = Duration.between(paused.get(last - 2), paused.get(last - 1));
+      Duration gap = Duration.between(paused.get(last).plus(usual), at);
+      if (!gap.isNegative()) {
+        paused.replaceAll(time -> time.plus(gap));
+      }
+    }
   }
 
   private static boolean failsOnlyBySilence(CheckStatus raw) {

@@ -298,7 +298,8 @@ final class TrackerStep {
               measured,
               at,
               aftermath.holds(component, measured, memory, checks),
-              isByShare);
+              isByShare,
+              unknownUntil(tracked));
     } else if (isNew(component) && !confirmed.contains(subject)) {
       holding = HoldTimeFilter.fromHealthy(raw, at);
     } else {
@@ -316,6 +317,15 @@ final class TrackerStep {
       remarks.add(subject + (isFlapping ? " started to flap" : " no longer flaps"));
     }
     return holding.status();
+  }
+
+  private Instant unknownUntil(Tracked tracked) {
+    if (tracked.standing().rating() == Rating.UNKNOWN) {
+      return at;
+    }
+    return tracked.before().filter(was -> was.rating() == Rating.UNKNOWN).isPresent()
+        ? tracked.standing().since()
+        : Instant.MIN;
   }
 
   /** The origins of other queries or limits say nothing about the present ones. */

@@ -138,6 +138,33 @@ class StreaksTest {
         .matches(expected);
   }
 
+  /** Pauses of a round end a flaky probe after five minutes, and one of three minutes after ten. */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "no gap, ccc.ccc.ccc.ccc, 20",
+    "a gap, ????????????ccc, 20",
+    "a pass after the gap, ???????????.ccc, 20",
+    "a measured pause, ............ccc, 40"
+  })
+  void flakyProbe_endsAfterItsMeasuredPauses(String name, String last, int rounds) {
+    Check plain = Given.check("a", "c", Given.times(60, 0, 0, 0));
+    Check check =
+        Check.builder("c", "min(probe_success)", plain.voters(), plain.bands())
+            .holdTimes(plain.holdTimes())
+            .symptom()
+            .build();
+    String failing = ".ccc".repeat(5) + last;
+
+    String shown =
+        play(
+            Given.cluster(Component.builder("a").check(check)),
+            failing + ".".repeat(45),
+            letter -> Given.answer(WORDS.get(letter)));
+
+    assertThat(shown.substring(failing.length()))
+        .isEqualTo("c".repeat(rounds) + ".".repeat(45 - rounds));
+  }
+
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "only the probe fails, healthy, healthy, CRITICAL",
