@@ -104,10 +104,48 @@ reasons:
       and on (namespace, persistentvolumeclaim) kube_persistentvolumeclaim_status_phase{phase=~"Pending|Lost"} == 1
     fault: its pod is Pending, and its PersistentVolumeClaim {{ $labels.persistentvolumeclaim }} is not bound
     runbook: "First: `kubectl -n {{ $labels.namespace }} describe pvc {{ $labels.persistentvolumeclaim }}`."
+  claim-quota:
+    query: >-
+      (kube_pod_spec_volumes_persistentvolumeclaims_info and on (namespace, pod) kube_pod_status_phase{phase="Pending"} == 1
+      unless on (namespace, persistentvolumeclaim) kube_persistentvolumeclaim_status_phase and on () max_over_time(kube_persistentvolumeclaim_status_phase[1h]))
+      * on (namespace) group_left (resourcequota, resource) topk by (namespace) (1,
+      kube_resourcequota{type="used",resource=~"(count/)?persistentvolumeclaims|requests.storage"} >= ignoring (type) kube_resourcequota{type="hard"})
+    fault: its PersistentVolumeClaim {{ $labels.persistentvolumeclaim }} does not exist, and the quota {{ $labels.resourcequota }} has no room for it ({{ $labels.resource }})
+    runbook: &quota "First: `kubectl -n {{ $labels.namespace }} describe quota {{ $labels.resourcequota }}`, then raise it or free what it counts."
+  missing-claim:          # Other claims, or this one a while ago, show that claims are collected.
+    query: >-
+      kube_pod_spec_volumes_persistentvolumeclaims_info and on (namespace, pod) kube_pod_status_phase{phase="Pending"} == 1
+      unless on (namespace, persistentvolumeclaim) kube_persistentvolumeclaim_status_phase and on () max_over_time(kube_persistentvolumeclaim_status_phase[1h])
+    fault: its pod is Pending, because its PersistentVolumeClaim {{ $labels.persistentvolumeclaim }} does not exist
+    runbook: *describe
+  unknown-claim:
+    query: >-
+      kube_pod_spec_volumes_persistentvolumeclaims_info and on (namespace, pod) kube_pod_status_unschedulable == 1
+      unless on (namespace, persistentvolumeclaim) kube_persistentvolumeclaim_status_phase
+    fault: its pod is Pending (Unschedulable), and no metric shows whether its PersistentVolumeClaim {{ $labels.persistentvolumeclaim }} exists
+    runbook: *describe
   no-node:
     query: kube_pod_status_unschedulable == 1
     fault: its pod is Pending, because no node fits it or has room for it (Unschedulable)
     runbook: *describe
+  # A stateful set reports no refusal, but lacks a pod although its others are ready. A quota refuses a pod if it is used up, or has
+  # less left than a pod of the last hour asked for. One that has long been 0 usually forbids only a class of pods.
+  quota:
+    query: >-
+      (kube_deployment_status_condition{condition="ReplicaFailure",status="true"} == 1
+      or label_replace(max_over_time(kube_pod_info{created_by_kind="StatefulSet"}[1h]), "statefulset", "$1", "created_by_name", "(.+)")
+      and on (namespace, statefulset) (kube_statefulset_status_replicas < kube_statefulset_replicas)
+      and on (namespace, statefulset) (kube_statefulset_status_replicas == kube_statefulset_status_replicas_ready))
+      * on (namespace) group_left (resourcequota, resource) topk by (namespace) (1,
+      kube_resourcequota{type="used",resource=~"(count/)?pods|(requests.|limits.)?(cpu|memory|ephemeral-storage)"}
+      >= ignoring (type) (kube_resourcequota{type="hard"} unless (kube_resourcequota{type="hard"} == 0 and kube_resourcequota{type="hard"} offset 1h == 0))
+      or ((kube_resourcequota{type="hard"} > 0) - ignoring (type) kube_resourcequota{type="used"}) < on (namespace, resource) group_left ()
+      max by (namespace, resource) (sum by (namespace, pod, resource) (max by (namespace, pod, container, resource) (
+      max_over_time(kube_pod_container_resource_requests[1h])
+      or label_replace(max_over_time(kube_pod_container_resource_requests[1h]), "resource", "requests.$1", "resource", "(.+)")
+      or label_replace(max_over_time(kube_pod_container_resource_limits[1h]), "resource", "limits.$1", "resource", "(.+)")))))
+    fault: the quota {{ $labels.resourcequota }} has no room for its pods ({{ $labels.resource }}), so Kubernetes refuses to create them (FailedCreate)
+    runbook: *quota
   refused:
     query: kube_deployment_status_condition{condition="ReplicaFailure",status="true"} == 1
     fault: Kubernetes refuses to create its pods (FailedCreate)
@@ -121,7 +159,7 @@ reasons:
     runbook: "First: `kubectl -n {{ $labels.namespace }} get poddisruptionbudgets`, then add one that keeps a drain from taking all pods at once."
   node:
     query: kube_pod_info and on (node) kube_node_status_condition{condition="Ready",status="true"} == 0
-    fault: its pod {{ $labels.pod }} is on a node that is NotReady
+    fault: its pod {{ $labels.pod }} is on {{ $labels.node }}, which is NotReady
     runbook: "First: `kubectl describe node {{ $labels.node }}`."
   throttled:              # Ours: in three of four periods. It is no reason if the container was as throttled before.
     query: >-

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 /**
  * One reason why a cluster is not healthy: a faulty component, the source of samples, or the lost
  * nodes. All lost nodes are one cause, which includes the faults that they explain. So are the
- * components that have the same {@link Reason} on one node, such as its drain. Immutable and
- * thread-safe.
+ * components that have the same {@link Reason} on one node, such as its drain, or that one quota
+ * refuses. Immutable and thread-safe.
  *
  * <pre>{@code
  * for (Cause cause : status.causes()) {
@@ -72,7 +72,7 @@ public final class Cause {
     List<Cause> causes = new ArrayList<>();
     boolean areNodesListed = lost.isEmpty();
     for (RootCause root : status.rootCauses()) {
-      if (!areNodesListed && onNodes.contains(root.id())) {
+      if (!areNodesListed && (onNodes.contains(root.id()) || nodes.comesBefore(root))) {
         areNodesListed = causes.add(nodes);
       }
       if (!explained.contains(root.id())) {
@@ -89,19 +89,28 @@ public final class Cause {
     return List.copyOf(causes);
   }
 
-  private static Stream<RootCause> withSameReason(RootCause root, ClusterStatus status) {
-    Optional<String> reason = reasonOnNode(root, status);
-    return reason.isEmpty()
-        ? Stream.of(root)
-        : status.rootCauses().stream().filter(other -> reasonOnNode(other, status).equals(reason));
+  /** Lost nodes come first among equally bad causes, unless they are much older. */
+  private boolean comesBefore(RootCause other) {
+    Optional<Instant> limit = since().map(start -> start.plus(status.cluster().together()));
+    return status
+        .component(other.id())
+        .filter(
+            one -> limit.isEmpty() || one.since().filter(limit.orElseThrow()::isBefore).isEmpty())
+        .isPresent();
   }
 
-  private static Optional<String> reasonOnNode(RootCause root, ClusterStatus status) {
+  private static Stream<RootCause> withSameReason(RootCause root, ClusterStatus status) {
+    Optional<String> reason = sharedReason(root, status);
+    return reason.isEmpty()
+        ? Stream.of(root)
+        : status.rootCauses().stream().filter(other -> sharedReason(other, status).equals(reason));
+  }
+
+  private static Optional<String> sharedReason(RootCause root, ClusterStatus status) {
     return status
         .component(root.id())
         .flatMap(ComponentStatus::reason)
-        .filter(FoundReason::namesNode)
-        .map(FoundReason::fault);
+        .flatMap(FoundReason::shared);
   }
 
   /** Returns the id of the component, {@link RootCause#SOURCE} or {@link #NODES}. */
@@ -218,24 +227,15 @@ public final class Cause {
         .min(Comparator.naturalOrder());
   }
 
-  /** Returns {@code node3 is gone}, for lost nodes. */
-  String gone() {
-    if (nodes().stream().allMatch(status.nodes()::isCutOff)) {
-      return Text.list(nodes(), MAX_NAMED)
-          + Text.plural(lost.size(), " is", " are")
-          + " Ready but cut off from the pod network";
-    }
-    return Text.list(nodes(), MAX_NAMED) + Text.plural(lost.size(), " is gone", " are gone");
-  }
-
   /** Returns a sentence on what broke and where. */
   public String sentence() {
     if (!isNodes()) {
       return sentences.fault(root());
     }
     String instances = Text.plural(lost.size(), "an instance", "instances");
+    String state = status.nodes().describe(nodes(), names -> Text.list(names, MAX_NAMED));
     return Text.visible(
-        "%s, with %s of %s.".formatted(gone(), instances, Text.list(components(), MAX_NAMED)));
+        "%s, with %s of %s.".formatted(state, instances, Text.list(components(), MAX_NAMED)));
   }
 
   /**
@@ -291,9 +291,14 @@ public final class Cause {
       return sentences.firstStep(root());
     }
     String node = lost.get(0).node();
+    String describe =
+        "First: `kubectl describe node %s`, "
+            .formatted(PLAIN.matcher(node).matches() ? node : "NODE");
+    if (status.nodes().isOnlyNotReady(node)) {
+      return describe + "then read the logs of its kubelet and its container runtime.";
+    }
     if (status.nodes().isCutOff(node)) {
-      return "First: `kubectl describe node %s`, then drain it and read the log of its network plugin."
-          .formatted(PLAIN.matcher(node).matches() ? node : "NODE");
+      return describe + "then drain it and read the log of its network plugin.";
     }
     return "First: %s. If it does not respond, restart it from its console."
         .formatted(PLAIN.matcher(node).matches() ? "`ssh " + node + " uptime`" : "log in to it");

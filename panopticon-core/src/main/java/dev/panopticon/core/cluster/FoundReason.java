@@ -8,6 +8,7 @@ import dev.panopticon.core.internal.machine.NodeSamples;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleSource;
@@ -33,6 +34,7 @@ record FoundReason(Reason reason, Sample sample) {
   /** More causes than this are a fault of the platform, whose server should be spared. */
   private static final int MAX_COMPONENTS = 10;
 
+  private static final String QUOTA = "resourcequota";
   private static final int MAX_LABEL_LENGTH = 253;
   private static final Pattern PLACEHOLDER =
       Pattern.compile("\\{\\{ *\\$(?:value|labels\\.(\\w+)) *}}");
@@ -127,13 +129,24 @@ record FoundReason(Reason reason, Sample sample) {
         .replaceFirst("\\.$", "");
   }
 
-  /** Returns whether it is about a node, and so may be the reason of several components. */
-  boolean namesNode() {
-    return !sample.labels().value(NodeSamples.NODE).isEmpty()
+  /**
+   * Returns a key that is the same for all components that one quota refuses, or that have the same
+   * fault on one node. It is empty for any other reason.
+   */
+  Optional<String> shared() {
+    if (names(QUOTA)) {
+      Labels labels = sample.labels();
+      return Optional.of(labels.value(Conventions.NAMESPACE_LABEL) + "/" + labels.value(QUOTA));
+    }
+    return names(NodeSamples.NODE) ? Optional.of(fault()) : Optional.empty();
+  }
+
+  private boolean names(String label) {
+    return !sample.labels().value(label).isEmpty()
         && PLACEHOLDER
             .matcher(reason.fault())
             .results()
-            .anyMatch(one -> NodeSamples.NODE.equals(one.group(1)));
+            .anyMatch(one -> label.equals(one.group(1)));
   }
 
   /** Returns the runbook; empty if the reason has none. */

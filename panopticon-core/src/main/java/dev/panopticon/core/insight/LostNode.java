@@ -51,7 +51,8 @@ public record LostNode(
    * </ul>
    *
    * <p>A Kubernetes node that responds is reported too if none of its pods does, although they are
-   * ready and at least two of their workloads respond on other nodes.
+   * ready and at least two of their workloads respond on other nodes. A node with pods that
+   * Kubernetes calls NotReady is always reported, if a check fails because of it.
    *
    * <p>Even then, a node is not reported in these cases:
    *

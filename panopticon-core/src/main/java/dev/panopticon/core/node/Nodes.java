@@ -6,6 +6,7 @@ import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.internal.machine.Addresses;
 import dev.panopticon.core.internal.machine.NodeSamples;
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.rating.Votes;
@@ -14,10 +15,12 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -30,6 +33,9 @@ import java.util.stream.Collectors;
  * loss. A sign is a target that is down or missing, or a bad report by other nodes. If none of its
  * targets is down, each component that misses it is a sign. A node that all reports call healthy is
  * not lost, unless Kubernetes has had no time to notice, or the others have lost their quorum.
+ *
+ * <p>A node that Kubernetes calls NotReady is lost even if it answers, because its pods get no
+ * requests.
  */
 public final class Nodes {
   private static final int SIGNS_NEEDED = 2;
@@ -46,6 +52,9 @@ public final class Nodes {
 
   /** The sets of nodes that vote together in some check, and of which one may be lost. */
   private final Set<Set<String>> peerGroups = new LinkedHashSet<>();
+
+  /** The lost nodes that are only known to be NotReady. */
+  private final Set<String> notReady = new HashSet<>();
 
   private final boolean hasUnnamedLoss;
 
@@ -72,6 +81,8 @@ public final class Nodes {
     if (!lost.isEmpty()) {
       lost.retainAll(proved(components, reports(components)));
     }
+    samples.notReady().stream().filter(node -> !lost.contains(node)).forEach(notReady::add);
+    lost.addAll(notReady);
   }
 
   private static boolean lacksVotes(CheckStatus check) {
@@ -213,6 +224,42 @@ public final class Nodes {
   /** Returns whether a lost node still runs, but its pods cannot be reached. */
   public boolean isCutOff(String node) {
     return samples.isCutOff(node);
+  }
+
+  /** Returns whether Kubernetes calls a lost node NotReady, and nothing shows that it is gone. */
+  public boolean isOnlyNotReady(String node) {
+    return notReady.contains(node);
+  }
+
+  /**
+   * Returns a clause for each state of some lost nodes, as in {@code a and b are gone, and c is
+   * NotReady}.
+   *
+   * @param list joins the names of the nodes in one state
+   */
+  public String describe(List<String> nodes, Function<List<String>, String> list) {
+    return nodes.stream()
+        .collect(Collectors.groupingBy(this::state, LinkedHashMap::new, Collectors.toList()))
+        .entrySet()
+        .stream()
+        .map(
+            one ->
+                list.apply(one.getValue())
+                    + Text.plural(one.getValue().size(), " is ", " are ")
+                    + one.getKey())
+        .collect(Collectors.joining(", and "));
+  }
+
+  private String state(String node) {
+    if (isOnlyNotReady(node)) {
+      return "NotReady";
+    }
+    return isCutOff(node) ? "Ready but cut off from the pod network" : "gone";
+  }
+
+  /** Returns whether a node answers, and is not lost all the same. */
+  public boolean isBack(String node) {
+    return samples.answering().contains(node) && !lost.contains(node);
   }
 
   /** Returns the lost nodes. */

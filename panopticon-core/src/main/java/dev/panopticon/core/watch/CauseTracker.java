@@ -82,7 +82,7 @@ public final class CauseTracker {
   /** A component that still fails after its node is back is a cause of its own. */
   private boolean lasts(Cause cause, ClusterStatus status) {
     return !faults.getOrDefault(cause.id(), Set.of()).isEmpty()
-        && !(cause.isNodes() && status.nodes().answering().containsAll(cause.nodes()));
+        && !(cause.isNodes() && cause.nodes().stream().allMatch(status.nodes()::isBack));
   }
 
   private static boolean isFailing(Round round, Subject check) {

@@ -189,6 +189,16 @@ final class Blame {
     return nodes.size() > MAX_NODES ? List.of() : nodes;
   }
 
+  /** Returns as many of the lost nodes as a label can name, without those in maintenance. */
+  List<String> firstLostNodes() {
+    return lost.stream()
+        .map(LostNode::node)
+        .filter(node -> !round.ratings.nodesInMaintenance().containsKey(node))
+        .limit(MAX_NODES)
+        .sorted()
+        .toList();
+  }
+
   /** Returns the lost nodes that explain some components, which may still wait for a hold time. */
   List<String> lostNodesOf(List<String> components) {
     return lost.stream()

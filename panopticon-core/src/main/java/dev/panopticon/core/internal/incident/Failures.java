@@ -42,11 +42,12 @@ final class Failures {
   }
 
   /** Updates the known failures, and returns them followed by the new ones. */
-  List<TrackedFailure> update(List<TrackedIncident> incidents) {
+  List<TrackedFailure> update(List<TrackedIncident> incidents, NodeOwners owners) {
     incidents.forEach(one -> past.addAll(one.past));
     List<TrackedFailure> known = incidents.stream().flatMap(one -> one.failures.stream()).toList();
     known.forEach(failure -> ofCheck(failure.place).add(failure));
-    List<TrackedFailure> lasted = known.stream().filter(TrackedFailure::lasts).toList();
+    List<TrackedFailure> lasted =
+        known.stream().filter(one -> one.lasts() && !NodeOwners.isOfOwner(one.place)).toList();
     Set<TrackedFailure> passedAlone =
         lasted.stream().filter(this::passesAlone).collect(Collectors.toSet());
     for (TrackedFailure failure : lasted) {
@@ -62,6 +63,9 @@ final class Failures {
     List<Place> troubled = round.troubledPlaces();
     troubled.forEach(this::openIfNew);
     troubled.forEach(this::noteIfUnconfirmed);
+    known.stream()
+        .filter(one -> one.lasts() && NodeOwners.isOfOwner(one.place))
+        .forEach(one -> change(one, owners.state(one)));
     return byCheck.values().stream().flatMap(List::stream).toList();
   }
 
@@ -298,7 +302,8 @@ final class Failures {
                     round.isWithin(
                         blame.isSymptom(place) ? Times.LINGER : Times.MAX_PAUSE, one.changedAt))
             .filter(one -> !blame.areNodesBack(one.place))
-            .filter(one -> comesAndGoes(one) || hasSameCause(place, one))
+            .filter(
+                one -> hasSameCause(place, one) || (comesAndGoes(one) && !hasNewCause(place, one)))
             .reduce((first, later) -> later);
     if (earlier.filter(one -> one.hasAlert() && hasSameCause(place, one)).isPresent()) {
       change(earlier.get(), State.FAILING);
@@ -370,6 +375,12 @@ final class Failures {
     return earlier.returns > 0 || round.isWithin(Times.MAX_FIRST_PAUSE, earlier.changedAt);
   }
 
+  /** Two faults of different components that have the same symptom are not one that returns. */
+  private boolean hasNewCause(Place place, TrackedFailure earlier) {
+    return blame.isSymptom(place)
+        && !Objects.requireNonNull(earlier.incident).cause.equals(place.component());
+  }
+
   /** A symptom that returns for another reason does not continue its old incident. */
   private boolean hasSameCause(Place place, TrackedFailure earlier) {
     TrackedIncident incident = Objects.requireNonNull(earlier.incident);
@@ -378,8 +389,10 @@ final class Failures {
   }
 
   private List<TrackedFailure> ofCheck(Place place) {
+    // An owner's failure does not stand for one that the component gets from a dependency.
+    String node = NodeOwners.isOfOwner(place) ? place.target() : "";
     return byCheck.computeIfAbsent(
-        List.of(place.component(), place.check()), key -> new ArrayList<>());
+        List.of(place.component(), place.check(), node), key -> new ArrayList<>());
   }
 
   static Place with(Place place, String target, List<String> nodes) {

@@ -36,7 +36,9 @@ public record FoundAlert(
   private boolean reports(Place place) {
     List<String> nodes = alert.group().nodes();
     return place.component().equals(alert.component())
-        && ((checks.isEmpty() && nodes.isEmpty()) || checks.containsKey(place.check()))
+        && ((checks.isEmpty() && nodes.isEmpty())
+            || checks.containsKey(place.check())
+            || (NodeOwners.isOfOwner(place) && !nodes.isEmpty()))
         && targets.getOrDefault(place.check(), List.of(place.target())).contains(place.target())
         && (nodes.isEmpty()
             || place.nodes().isEmpty()

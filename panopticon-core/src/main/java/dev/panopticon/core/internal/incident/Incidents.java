@@ -88,13 +88,15 @@ public final class Incidents {
   private List<Incident> run() {
     acknowledgements.convertAssignees();
     incidents.forEach(this::setAsideEnded);
+    NodeOwners owners = new NodeOwners(round, blame, incidents);
     List<TrackedFailure> failing =
         new Failures(round, blame, acknowledgements)
-            .update(incidents).stream()
+            .update(incidents, owners).stream()
                 .filter(one -> round.mayPage(one) || one.incident == null)
                 .sorted(causesFirst())
                 .toList();
     failing.forEach(this::announceIfDue);
+    owners.newFailures().forEach(this::announceIfDue);
     new Storms(round, incidents).group(alerts.raised());
     failing.forEach(this::pageIfMuchWorse);
     for (TrackedIncident incident : incidents) {

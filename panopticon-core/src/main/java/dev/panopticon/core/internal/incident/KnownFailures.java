@@ -27,7 +27,29 @@ public record KnownFailures(String component, List<Incident> incidents, ClusterS
                     !one.place().target().isEmpty()
                         && one.lasts()
                         && one.notice() == Failure.Notice.WAITING);
-    return waitsForHoldTime || isRestart(check) || onlyRecur(own, acknowledgedAt);
+    return waitsForHoldTime
+        || isRestart(check)
+        || onlyRecur(own, acknowledgedAt)
+        || isOfPagedNodes(check);
+  }
+
+  /** The owner of a node is paged for it before its own checks have passed their hold times. */
+  private boolean isOfPagedNodes(Check check) {
+    List<String> paged =
+        failures()
+            .filter(one -> one.lasts() && NodeOwners.isOfOwner(one.place()))
+            .flatMap(one -> one.place().nodes().stream())
+            .toList();
+    return !paged.isEmpty()
+        && status.component(component).stream()
+            .flatMap(one -> one.checks().stream())
+            .filter(one -> one.check().id().equals(check.id()))
+            .anyMatch(
+                one ->
+                    !status.nodes().missedBy(one).isEmpty()
+                        && one.voters().stream()
+                            .filter(voter -> !voter.rating().isHealthy())
+                            .allMatch(voter -> paged.contains(status.nodes().of(voter))));
   }
 
   /** Returns whether there are outages, and all of them come and go as they were acknowledged. */

@@ -30,6 +30,9 @@ record Notices(
     if (!round.mayPage(failure) || round.isWithin(delay(failure), failure.since)) {
       return Notice.WAITING;
     }
+    if (NodeOwners.isOfOwner(failure.place)) {
+      return Notice.ANNOUNCED;
+    }
     if (failure.component().equals(RootCause.SOURCE) && round.status.cluster().isSourceReported()) {
       return Notice.COVERED;
     }
@@ -121,7 +124,11 @@ record Notices(
         .filter(
             alert -> alert.labels().equals(round.status.cluster().labelsOf(failure.component())))
         .map(Incident.Alert::component)
-        .filter(id -> !id.equals(failure.component()));
+        .filter(id -> !id.equals(failure.component()))
+        // An owner's page ends before its node is back, and the warning would then follow it.
+        .filter(
+            id ->
+                incident.announced(id).stream().noneMatch(one -> NodeOwners.isOfOwner(one.place)));
   }
 
   private boolean isNewSinceAcknowledged(

@@ -91,6 +91,11 @@ final class Observation {
     return readUnlimited(place).map(one -> one.atMost(limit));
   }
 
+  /** Returns whether the alert for a place may be critical. */
+  boolean pages(Place place) {
+    return quiet.pages(place);
+  }
+
   private Optional<Reading> readUnlimited(Place place) {
     if (place.component().equals(RootCause.SOURCE)) {
       return Optional.of(readSource());
@@ -268,6 +273,10 @@ final class Observation {
     if (place.component().equals(RootCause.SOURCE)) {
       return !affectedBySource.isEmpty()
           && affectedBySource.stream().allMatch(id -> ratings.reported(id, "").isHealthy());
+    }
+    if (NodeOwners.isOfOwner(place)) {
+      return ratings.isInMaintenance(place.component())
+          || ratings.nodesInMaintenance().keySet().containsAll(place.nodes());
     }
     return ratings.isInMaintenance(place.component())
         || failure.severity.isWorseThan(ratings.reported(place.component(), place.check()))

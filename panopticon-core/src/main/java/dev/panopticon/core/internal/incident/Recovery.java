@@ -53,7 +53,7 @@ record Recovery(
     List<TrackedFailure> own = incident.announced(alert.component());
     // A milder alert notifies, which is needless for failures that are only held.
     boolean isFading =
-        own.stream().anyMatch(TrackedFailure::lasts)
+        own.stream().anyMatch(one -> one.lasts() && !isKeptWarning(one))
             && own.stream().noneMatch(TrackedFailure::isFailing);
     return own.stream()
         .filter(
@@ -103,7 +103,9 @@ record Recovery(
         && incident.failures.stream()
             .filter(
                 one -> one.isAnnounced() && incident.severityOf(one.component()) == Rating.CRITICAL)
-            .filter(one -> one.isCritical() || one.state == Failure.State.PASSING)
+            .filter(
+                one ->
+                    one.isCritical() || (one.state == Failure.State.PASSING && !isKeptWarning(one)))
             .filter(
                 one ->
                     !isOfCause(ended)
@@ -114,6 +116,21 @@ record Recovery(
                     one.lasts()
                         || mayReturn(one)
                         || (one.hasAlert() && isSilenced(one.component(), one.severity)));
+  }
+
+  /**
+   * Returns whether a warning is kept beyond its time to recover, as one that hovers at its limit
+   * is for hours. Nothing must wait for its end.
+   */
+  private boolean isKeptWarning(TrackedFailure failure) {
+    return failure.severity == Rating.WARNING
+        && failure.state == Failure.State.PASSING
+        && round
+            .check(failure.place)
+            .filter(check -> !check.rating().isHealthy())
+            .map(check -> check.check().holdTimes().better().plus(Times.SCRAPE))
+            .filter(hold -> !round.isWithin(hold, failure.changedAt))
+            .isPresent();
   }
 
   private boolean isSilenced(String component, Rating severity) {

@@ -27,6 +27,7 @@ public final class NodeSamples {
   private final Map<String, String> podByHost;
   private final Set<String> withStrandedPods = new HashSet<>();
   private final Set<String> cutOff = new HashSet<>();
+  private final Set<String> notReady = new HashSet<>();
   private final Set<String> scraped = new HashSet<>();
   private final Set<String> answering = new HashSet<>();
   private final Set<String> machines = new HashSet<>();
@@ -73,11 +74,15 @@ public final class NodeSamples {
     }
     answers.forEach(this::readFailedProbes);
     Set<String> reported = new HashSet<>();
+    Set<String> reportedNotReady = new HashSet<>();
     for (SampleList samples : answers) {
       for (int i = 0; i < samples.size(); i++) {
         reported.add(samples.label(i, NODE));
-        if (samples.label(i, Labels.NAME).equals("up")) {
+        String metric = samples.label(i, Labels.NAME);
+        if (metric.equals("up")) {
           readTarget(samples.labels(i), samples.value(i), hostLabel);
+        } else if (metric.equals(Conventions.NODE_CONDITION) && saysNotReady(samples, i)) {
+          reportedNotReady.add(samples.label(i, NODE));
         }
       }
     }
@@ -91,6 +96,8 @@ public final class NodeSamples {
     names = new MachineNames(all, hosts);
 
     pods.stranded().forEach(pod -> withStrandedPods.add(name(pod.value(NODE))));
+    reportedNotReady.forEach(node -> notReady.add(name(node)));
+    notReady.retainAll(withStrandedPods);
     addresses.remove("");
     addresses.forEach((text, one) -> downTargets.merge(name(text), one.down.size(), Integer::sum));
     // A computed value, such as a rate, outlives its node by minutes.
@@ -106,6 +113,12 @@ public final class NodeSamples {
     pods.cutOff().forEach(node -> cutOff.add(name(node)));
     answering.removeAll(cutOff);
     readPastMachines(hostNames);
+  }
+
+  private static boolean saysNotReady(SampleList conditions, int index) {
+    return conditions.value(index) == 0
+        && conditions.label(index, "condition").equals("Ready")
+        && conditions.label(index, "status").equals("true");
   }
 
   /**
@@ -229,6 +242,11 @@ public final class NodeSamples {
   /** Returns whether a Kubernetes node runs, but its pods cannot be reached. */
   public boolean isCutOff(String node) {
     return cutOff.contains(node);
+  }
+
+  /** Returns the nodes with pods that Kubernetes does not call ready. */
+  public Set<String> notReady() {
+    return notReady;
   }
 
   /** Returns the nodes that give a sign of life. */

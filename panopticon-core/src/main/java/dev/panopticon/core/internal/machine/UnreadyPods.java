@@ -31,6 +31,9 @@ public record UnreadyPods(
   /** For a site without Kubernetes. */
   public static final UnreadyPods NONE = new UnreadyPods(List.of(), List.of(), Set.of(), Set.of());
 
+  /** So many workloads without a replica elsewhere do not fall silent together by chance. */
+  private static final int MIN_SINGLE_WORKLOADS = 3;
+
   private static final int OTHER = 0;
   private static final int STRANDED = 1;
 
@@ -97,7 +100,10 @@ public record UnreadyPods(
     return List.of(pod.value(Conventions.NAMESPACE_LABEL), pod.value(Conventions.POD_LABEL));
   }
 
-  /** Returns the nodes with silent, ready pods of several workloads that answer on other nodes. */
+  /**
+   * Returns the nodes whose silent, ready pods are not a fault of the monitoring. Several of their
+   * workloads answer on other nodes, or they {@linkplain #shareOnlyTheirNode share nothing else}.
+   */
   private static Set<String> cutOff(List<Sample> pods, Snapshot snapshot) {
     Map<String, Set<String>> byNode = new HashMap<>();
     for (Sample pod : pods) {
@@ -112,10 +118,37 @@ public record UnreadyPods(
     if (byNode.isEmpty()) {
       return Set.of();
     }
+    Set<String> answering = withUp(1, snapshot);
     Set<String> partlyDown = withUp(0, snapshot);
-    partlyDown.retainAll(withUp(1, snapshot));
-    byNode.values().removeIf(there -> there.stream().filter(partlyDown::contains).count() < 2);
-    return Set.copyOf(byNode.keySet());
+    partlyDown.retainAll(answering);
+    return byNode.entrySet().stream()
+        .filter(
+            node ->
+                node.getValue().stream().filter(partlyDown::contains).count() >= 2
+                    || (!answering.isEmpty()
+                        && node.getValue().size() >= MIN_SINGLE_WORKLOADS
+                        && shareOnlyTheirNode(pods, node.getKey())))
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /**
+   * Returns whether the silent pods of a node are of several namespaces, which have no silent,
+   * ready pod elsewhere. A network policy that shuts out Prometheus does not keep to one node.
+   */
+  private static boolean shareOnlyTheirNode(List<Sample> pods, String node) {
+    Set<List<String>> there =
+        pods.stream()
+            .filter(pod -> pod.value() == SILENT_BUT_READY)
+            .filter(pod -> pod.labels().value(NodeSamples.NODE).equals(node))
+            .map(pod -> name(pod.labels()))
+            .collect(Collectors.toSet());
+    Set<String> namespaces = there.stream().map(pod -> pod.get(0)).collect(Collectors.toSet());
+    return namespaces.size() > 1
+        && pods.stream()
+            .filter(pod -> pod.value() == UNSCRAPED)
+            .map(pod -> name(pod.labels()))
+            .allMatch(pod -> there.contains(pod) || !namespaces.contains(pod.get(0)));
   }
 
   private static Set<String> withUp(int value, Snapshot snapshot) {

@@ -13,6 +13,7 @@ import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.insight.LostNode;
 import dev.panopticon.core.internal.incident.CauseRunbooks;
+import dev.panopticon.core.internal.incident.NodeOwners;
 import dev.panopticon.core.internal.incident.Recurrence;
 import dev.panopticon.core.internal.incident.Summaries;
 import dev.panopticon.core.internal.text.OneLine;
@@ -116,11 +117,15 @@ public final class AlertTexts {
           ? startingWith(kept, "A failing check of " + id + WAS_REMOVED)
           : kept;
     }
+    if (failures.stream()
+        .filter(one -> one.severity() == alert.severity())
+        .allMatch(one -> NodeOwners.isOfOwner(one.place()))) {
+      return ofOwner(component, failures, start).orElse(kept);
+    }
     List<String> nodes = alert.group().nodes();
     List<String> gone =
         LostNode.in(status).stream()
-            .filter(
-                one -> nodes.isEmpty() ? one.explains().contains(id) : nodes.contains(one.node()))
+            .filter(one -> nodes.isEmpty() ? isDueTo(one, component) : nodes.contains(one.node()))
             .map(LostNode::node)
             .sorted()
             .limit(MAX_NODES)
@@ -131,6 +136,33 @@ public final class AlertTexts {
     return withLastLine(
         startingWith(message, Summaries.ofTargets(ofIncident, component)),
         Recurrence.sentence(failures));
+  }
+
+  /** Returns whether a node explains the faults of a component, or all of their causes. */
+  private boolean isDueTo(LostNode node, ComponentStatus component) {
+    List<String> causes = component.explainedBy();
+    return node.explains().contains(component.component().id())
+        || (rootCause(component).isEmpty()
+            && !causes.isEmpty()
+            && node.explains().containsAll(causes));
+  }
+
+  /** Returns the message for the owner of lost nodes; empty if they are no longer lost. */
+  private Optional<AlertMessage> ofOwner(
+      ComponentStatus owner, List<Failure> failures, Instant start) {
+    List<String> nodes = failures.stream().flatMap(one -> one.place().nodes().stream()).toList();
+    return status.causes().stream()
+        .filter(cause -> cause.nodes().stream().anyMatch(nodes::contains))
+        .findFirst()
+        .map(
+            cause ->
+                described(
+                    message(
+                        cause.sentence(),
+                        cause.roots().stream().map(summary::fault).toList(),
+                        cause.firstStep(),
+                        links(owner.component(), start)),
+                    AlertDescription.of(cause.sentence(), cause, status, cause.firstStep())));
   }
 
   /** Returns the message of the alert about the source of samples. */
@@ -190,14 +222,10 @@ public final class AlertTexts {
     // A long summary is cut before its reason.
     own.map(Cause::reason).filter(text -> !text.isEmpty()).ifPresent(text -> reasons.add(0, text));
     String runbook = runbook(component, Rating.best(rating, component.own()));
-    String state =
-        gone.stream().allMatch(status.nodes()::isCutOff)
-            ? "Ready but cut off from the pod network. "
-            : "gone. ";
     String lost =
         gone.isEmpty()
             ? ""
-            : String.join(", ", gone) + Text.plural(gone.size(), " is ", " are ") + state;
+            : status.nodes().describe(gone, names -> String.join(", ", names)) + ". ";
     Optional<String> ofTarget = runbookOfTarget(component, failures);
     RootCause fault = new RootCause(component.component().id(), rating, List.of(), List.of());
     String step =
@@ -211,7 +239,10 @@ public final class AlertTexts {
             .orElseGet(
                 () ->
                     new AlertDescription(
-                        gone.isEmpty() ? ofSymptom(component, rating) : lost + summary.fault(fault),
+                        lost
+                            + (gone.isEmpty() || !component.explainedBy().isEmpty()
+                                ? ofSymptom(component, rating)
+                                : summary.fault(fault)),
                         "",
                         "",
                         step));

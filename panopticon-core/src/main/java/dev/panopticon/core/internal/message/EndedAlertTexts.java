@@ -27,7 +27,7 @@ public final class EndedAlertTexts {
       Set<String> checks,
       Optional<AlertMessage> last,
       ClusterStatus status) {
-    String summary = summary(id, nodes, status);
+    String summary = summary(id, nodes, checks, status);
     List<String> reasons =
         status.component(id).stream()
             .flatMap(one -> one.checks().stream())
@@ -46,7 +46,8 @@ public final class EndedAlertTexts {
   }
 
   /** An alert also ends when another one replaces it, which must not read like a recovery. */
-  private static String summary(String id, List<String> nodes, ClusterStatus status) {
+  private static String summary(
+      String id, List<String> nodes, Set<String> checks, ClusterStatus status) {
     if (status.cluster().isRetired()) {
       return status.cluster().about().description();
     }
@@ -54,11 +55,15 @@ public final class EndedAlertTexts {
       return "It is over: samples arrive again.";
     }
     if (!nodes.isEmpty()
-        && status.nodes().answering().containsAll(nodes)
+        && nodes.stream().allMatch(status.nodes()::isBack)
         && nodes.stream().noneMatch(status.nodes()::isPartlyDown)
         && status.component(id).filter(one -> one.rating().isHealthy()).isPresent()) {
       return "It is over: %s %s back."
           .formatted(Text.and(nodes), Text.plural(nodes.size(), "is", "are"));
+    }
+    List<String> lost = nodes.stream().filter(status.nodes().lost()::contains).toList();
+    if (checks.isEmpty() && !lost.isEmpty()) {
+      return "This alert has ended, but %s.".formatted(status.nodes().describe(lost, Text::and));
     }
     List<String> causes = status.component(id).map(ComponentStatus::explainedBy).orElse(List.of());
     if (!causes.isEmpty()) {

@@ -32,6 +32,7 @@ record AlertEvidence(Map<String, Rating> checks, Map<String, List<String>> targe
       }
     }
     checks.remove("");
+    targets.remove("");
     return new AlertEvidence(checks, targets);
   }
 

@@ -60,6 +60,13 @@ class PodReasonsIT {
               "pod_spec_volumes_persistentvolumeclaims_info persistentvolumeclaim=data 1",
               "persistentvolumeclaim_status_phase persistentvolumeclaim=data,phase=Pending,pod= 1"),
           new Broken(
+              "app-claim",
+              "PersistentVolumeClaim logs does not exist",
+              "describe pod",
+              "pod_status_unschedulable container=app 1",
+              "pod_status_phase phase=Pending 1",
+              "pod_spec_volumes_persistentvolumeclaims_info persistentvolumeclaim=logs 1"),
+          new Broken(
               "app-evicted",
               "was Evicted",
               "describe pod",
@@ -78,6 +85,13 @@ class PodReasonsIT {
               WAITING.formatted("PostStartHookError"),
               "pod_container_status_last_terminated_reason reason=OOMKilled 1"),
           new Broken(
+              "app-disk",
+              "no metric shows whether its PersistentVolumeClaim logs exists",
+              "describe pod",
+              "pod_status_unschedulable container=app 1",
+              "pod_status_phase phase=Pending 1",
+              "pod_spec_volumes_persistentvolumeclaims_info persistentvolumeclaim=logs 1"),
+          new Broken(
               "app-gated",
               "is waiting (Pending)",
               "describe pod",
@@ -94,7 +108,7 @@ class PodReasonsIT {
     }
   }
 
-  /** Reasons are looked up for at most ten causes at a time. */
+  /** Reasons are looked up for at most ten causes at a time. Only the first batch has a claim. */
   static List<List<Broken>> batches() {
     return List.of(FAULTS.subList(0, 10), FAULTS.subList(10, FAULTS.size()));
   }

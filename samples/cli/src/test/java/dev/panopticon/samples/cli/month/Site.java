@@ -36,6 +36,12 @@ final class Site {
 
   final Set<Integer> cordoned = new TreeSet<>();
 
+  /** The nodes that Kubernetes calls NotReady. Their kubelets and exporters answer. */
+  final Set<Integer> notReady = new TreeSet<>();
+
+  /** The nodes that are Ready, but whose pods cannot be reached. */
+  final Set<Integer> cutOff = new TreeSet<>();
+
   /** The namespaces that do not use ServiceMonitors. */
   final Map<String, Monitor> monitors = new HashMap<>();
 
@@ -155,7 +161,7 @@ final class Site {
         pod.startedAt = now();
         pod.restarts += pod.isReady || now() % 120 == 0 ? 1 : 0;
       }
-      pod.isReady = now() - pod.startedAt >= workload.startSeconds;
+      pod.isReady = now() - pod.startedAt >= workload.startSeconds && !notReady.contains(pod.node);
       pod.series.clear();
       workload.kubelet.accept(pod);
     }
@@ -227,7 +233,7 @@ final class Site {
                 pod.name,
                 namesInstances ? pod.name : pod.address,
                 8080 + container);
-    boolean isUp = pod.isReady && workload.answersScrapes;
+    boolean isUp = pod.isReady && workload.answersScrapes && !cutOff.contains(pod.node);
     scrapes.gauge("up", target, isUp ? 1 : 0);
     if (isUp) {
       scrapes.gauge("process_start_time_seconds", target, pod.startedAt);

@@ -52,7 +52,7 @@ final class StateMetrics {
     put("node_created", node, createdAt);
     put("node_spec_unschedulable", node, site.cordoned.contains(number) ? 1 : 0);
     put("node_status_capacity", node + ",resource=pods", 1_000);
-    condition("node", node, "Ready", true);
+    condition("node", node, "Ready", !site.notReady.contains(number));
     condition("node", node, "MemoryPressure", false);
     condition("node", node, "DiskPressure", false);
     Pod exporter = hostPod(Site.exporterPod(number), number, createdAt);
@@ -130,7 +130,8 @@ final class StateMetrics {
 
   private String pod(String namespace, String kind, Pod pod, boolean isRunning) {
     String own = "namespace=" + namespace + ",pod=" + pod.name + ",uid=uid-" + pod.uid;
-    String place = ",node=node-" + pod.node + ",pod_ip=" + pod.address;
+    String network = kind.equals("DaemonSet") ? ",host_network=true" : "";
+    String place = ",node=node-" + pod.node + ",pod_ip=" + pod.address + network;
     put("pod_info", own + place + ",created_by_kind=" + kind + ",created_by_name=" + pod.owner, 1);
     put("pod_owner", own + ",owner_kind=" + kind + ",owner_name=" + pod.owner, 1);
     put("pod_created", own, pod.createdAt);

@@ -261,6 +261,20 @@ class IncidentNotificationsTest {
         store: store web
         store: -store -web
 
+      a warning that hovers does not keep a page open
+        second-store 15 space=0 60 space=1 60 store=0 90 space=0 210 store=1 space=1 120
+        store: store?
+        store: -store?
+        store: store
+        store: store? -store
+
+      two causes of one symptom are no fault that comes and goes
+        second-store store=0 web=0 300 store=1 web=1 75 cache=0 web=0 300 cache=1 web=1 60
+        store: store web
+        store: -store -web
+        cache: cache web
+        cache: -cache -web
+
       a disabled check cannot return
         300 store=0 120 disable 30
         store: store
@@ -357,6 +371,7 @@ class IncidentNotificationsTest {
                     "shop.yaml",
                     RULES.replace("depends-on:", "labels: { team: shop }\n    depends-on:"),
                     Map.of());
+        case "second-store" -> rules = withSecondStore();
         case "end" -> page.endMaintenance();
         case "restart" -> {
           page.setRunning(false);
@@ -409,6 +424,21 @@ class IncidentNotificationsTest {
   private AlertmanagerApi.Reply answer(String method, String path, byte[] body) {
     AlertmanagerModel.Response response = alertmanager.answer(method, path, body);
     return new AlertmanagerApi.Reply(response.status(), response.body());
+  }
+
+  /** Returns the rules with a cache that web may need, and a warning of the store that hovers. */
+  private static Cluster withSecondStore() {
+    String more =
+        """
+              space: { query: space, healthy: value == 1, else: warning, hover: 6h }
+          cache:
+            checks:
+              answers: { query: cache, healthy: value == 1, for: 1m }
+          web:
+            depends-on: { store: maybe, cache: maybe }
+        """;
+    return RuleFiles.parse(
+        "shop.yaml", RULES.replace("  web:\n    depends-on: { store: maybe }\n", more), Map.of());
   }
 
   /** Returns the rules with a team, and with a kind for the users of the store. */
