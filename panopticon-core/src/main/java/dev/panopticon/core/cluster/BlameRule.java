@@ -231,7 +231,8 @@ enum BlameRule {
 
   /**
    * Something that the component may need, directly or indirectly, has a fault that is at least as
-   * bad as the symptom.
+   * bad as the symptom. A failed probe is also explained by a container that stopped with it,
+   * although the same service runs on other machines.
    */
   GUESSED_DEPENDENCY(Certainty.GUESS, "FAULT may need it") {
     @Override
@@ -241,7 +242,9 @@ enum BlameRule {
 
     @Override
     Stream<Trouble> candidates(Trouble fault, Troubles all) {
-      return all.related().ofPossibleDependencies(fault);
+      return Stream.concat(
+          all.related().ofPossibleDependencies(fault),
+          fault.isOfProbe() ? all.related().ofStoppedContainers(fault) : Stream.empty());
     }
   },
 

@@ -126,7 +126,20 @@ public final class Cause {
 
   /** Returns how bad it is. */
   public Rating rating() {
-    return isNodes() ? lost.get(0).rating() : root().rating();
+    if (isNodes()) {
+      return lost.get(0).rating();
+    }
+    return takesAddressDown() ? Rating.CRITICAL : root().rating();
+  }
+
+  /** A service that has stopped on one of its machines is no reserve if a probe fails for it. */
+  private boolean takesAddressDown() {
+    Diagnosis diagnosis = status.diagnosis();
+    return root().rating() == Rating.WARNING
+        && diagnosis.decidingFaults(id()).stream().anyMatch(Trouble::hasStoppedContainers)
+        && diagnosis
+            .linksFrom(Set.of(id()))
+            .anyMatch(link -> link.fault().isOfProbe() && link.fault().isCritical());
   }
 
   /** Returns the root causes that it stands for. There is one, unless nodes explain them. */

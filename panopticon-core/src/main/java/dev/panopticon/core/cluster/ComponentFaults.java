@@ -17,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -32,6 +33,7 @@ final class ComponentFaults {
   private final Rating rating;
   private final CheckClauses clauses;
   private final Unmeasured unmeasured;
+  private final Function<CheckStatus, String> around;
 
   /** The failing checks; the one that says most about the rating comes first. */
   private final List<CheckStatus> failing;
@@ -46,6 +48,7 @@ final class ComponentFaults {
    * @param rating the rating to explain
    * @param hurtsOthers whether it explains faults of other components
    * @param ownPart leaves out the voters of a check whose failures belong to other components
+   * @param around returns the clauses about other components that follow a symptom
    */
   ComponentFaults(
       ComponentStatus status,
@@ -53,7 +56,9 @@ final class ComponentFaults {
       Rating rating,
       boolean hurtsOthers,
       Unmeasured unmeasured,
-      UnaryOperator<CheckStatus> ownPart) {
+      UnaryOperator<CheckStatus> ownPart,
+      Function<CheckStatus, String> around) {
+    this.around = around;
     this.status = status;
     this.unmeasured = unmeasured;
     this.name = name;
@@ -111,6 +116,12 @@ final class ComponentFaults {
             .failingHost()
             .filter(host -> !host.split("\\.", -1)[0].equals(status.component().id()))
             .map("; its calls to %s fail"::formatted)
+            .orElse("")
+        + failing.stream()
+            .findFirst()
+            .filter(first -> first.check().isSymptom() && Signs.provesFault(first.measured()))
+            .filter(first -> status.explainedBy().isEmpty() || status.role() == Role.ROOT_CAUSE)
+            .map(around)
             .orElse("");
   }
 

@@ -6,6 +6,7 @@ import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Position;
+import dev.panopticon.core.evidence.Signs;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -78,6 +79,29 @@ final class ProxyBackends {
     return !ofOthers.isEmpty() && own.voters().stream().anyMatch(VoterStatus::provesFault)
         ? own
         : check;
+  }
+
+  /**
+   * Returns a clause on whose fault a symptom of a proxy is, or an empty string. A proxy that
+   * answers only reports on its backends, unless it is known to fail a sound service.
+   */
+  static String whoFails(CheckStatus symptom, ComponentStatus proxy, ClusterStatus status) {
+    Check check = symptom.check();
+    String id = proxy.component().id();
+    if (proxy.component().position().kind() != Kind.PROXY
+        || !(check.meaning() == Meaning.REQUESTS || Signs.isLatency(check))
+        || !Signs.hasIndependentVoters(check)
+        || proxy.troubled().stream().anyMatch(one -> !one.check().isSymptom())) {
+      return "";
+    }
+    boolean failsSoundService =
+        status.components().stream()
+            .anyMatch(
+                one -> one.component().position().isBehind(id) && one.explainedBy().contains(id));
+    return failsSoundService
+        ? ""
+        : "; the proxy answers, so the service behind it "
+            + (Signs.isLatency(check) ? "is slow" : "fails");
   }
 
   /** Returns the faults of the services that report all the failures of a proxy or probe. */

@@ -57,6 +57,18 @@ final class RelatedTroubles {
     return along(Topology.Edges.POSSIBLE, symptom).filter(Trouble::isOpen);
   }
 
+  /**
+   * Returns the services that may be needed, and that stopped on some of their machines as a
+   * symptom began. Each machine may serve an address of its own, so the others prove nothing.
+   */
+  Stream<Trouble> ofStoppedContainers(Trouble symptom) {
+    BitSet needed = topology.neededBy(symptom.component());
+    needed.and(troubled);
+    return of(needed)
+        .filter(one -> one.isOpen() && one.hasStoppedContainers() && !one.isAsBadAs(symptom))
+        .filter(one -> Timing.beganTogether(one, symptom));
+  }
+
   private Stream<Trouble> along(Topology.Edges edges, Trouble fault) {
     int start = topology.index(fault.component());
     if (start != lastSearched) {

@@ -368,7 +368,10 @@ public final class StatusSummary {
         rating,
         explaining.contains(id),
         new Unmeasured(status),
-        check -> ProxyBackends.ownPart(check, component, status));
+        check -> ProxyBackends.ownPart(check, component, status),
+        symptom ->
+            ProxyBackends.whoFails(symptom, component, status)
+                + new StoppedContainers(status).clause(component, symptom));
   }
 
   /** Returns the title, followed by the id unless the title alone identifies the component. */

@@ -129,6 +129,11 @@ record Trouble(
         : check.measured().voters().stream().filter(VoterStatus::provesFault);
   }
 
+  /** Returns whether a service of Docker has no container on some machine in this round. */
+  boolean hasStoppedContainers() {
+    return check != null && !StoppedContainers.machines(check).isEmpty();
+  }
+
   /** Returns whether requests or probes fail in this round. */
   boolean showsFailures() {
     return countsFailures() && failingVoters().findAny().isPresent();
@@ -136,6 +141,10 @@ record Trouble(
 
   boolean countsFailures() {
     return check != null && Signs.countsFailures(check.check());
+  }
+
+  boolean isOfProbe() {
+    return check != null && Signs.isBlackboxProbe(check.check());
   }
 
   boolean isLatency() {

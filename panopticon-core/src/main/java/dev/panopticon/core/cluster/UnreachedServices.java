@@ -77,6 +77,7 @@ final class UnreachedServices {
     }
     return (cannotConnect(proxy, snapshot) || servesOthers(ofProxy, own, snapshot.at()))
         && (own.stream().noneMatch(one -> one.check().meaning() == Meaning.PODS)
+            || own.stream().anyMatch(one -> Signs.isOfContainers(one.check()))
             || failsAll(proxy));
   }
 

@@ -1,6 +1,5 @@
 package dev.panopticon.rules.internal.discovery;
 
-import dev.panopticon.core.check.About;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.evidence.Coverage;
@@ -10,6 +9,7 @@ import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.rules.internal.inventory.Census;
 import dev.panopticon.rules.internal.inventory.FoundWorkload;
+import dev.panopticon.rules.internal.inventory.Inventory;
 import dev.panopticon.rules.internal.inventory.StackChoice;
 import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.inventory.WorkloadName;
@@ -26,14 +26,16 @@ import dev.panopticon.rules.internal.words.Ids;
 import dev.panopticon.rules.internal.words.Words;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.problem.Problems;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -42,10 +44,9 @@ import java.util.stream.Stream;
  * checks on its containers, so that both are one cause.
  */
 final class DockerOwners {
-  private static final Pattern FIRST_COMMAND = Pattern.compile("^First: `[^`]+`");
-  private static final Pattern UNIT_LOG =
-      Pattern.compile(
-          "^First: `journalctl [^`]+` on a failing machine(, or the log of its container)?");
+  /** The addresses that Docker gives to the containers on its bridge networks. */
+  private static final Pattern ON_BRIDGE =
+      Pattern.compile("172\\.(1[7-9]|2[0-9]|3[01])\\.0\\.[0-9]+");
 
   private static final Map<String, String> FORKS = Map.of("mariadb", "mysql", "valkey", "redis");
 
@@ -53,7 +54,15 @@ final class DockerOwners {
   private final Map<WorkloadName, String> owners = new HashMap<>();
   private final Set<WorkloadName> agents = new LinkedHashSet<>();
 
-  DockerOwners(FamilyRules rules, Census census) {
+  /** The projects in which each written service may run, if it is none of their services. */
+  private final Map<String, Set<String>> projects = new TreeMap<>();
+
+  /**
+   * Finds the owners.
+   *
+   * @param before the ids of the last round, because targets vanish with their containers
+   */
+  DockerOwners(FamilyRules rules, Census census, Map<WorkloadName, String> before) {
     List<FoundWorkload> all =
         census.workloads().stream().filter(one -> one.docker().isPresent()).toList();
     List<LoadedComponent> candidates =
@@ -69,10 +78,92 @@ final class DockerOwners {
     this.services = all.stream().filter(one -> !agents.contains(one.name())).toList();
     for (LoadedComponent written : candidates) {
       if (!WorkloadRules.isProbe(written) && !written.component().representsMachines()) {
-        serviceOf(written, hosts(WorkloadRules.targetsOf(written, census.inventory())))
+        serviceOf(written, WorkloadRules.targetsOf(written, census.inventory()))
             .ifPresent(name -> owners.putIfAbsent(name, written.component().id()));
       }
     }
+    for (LoadedComponent written : candidates) {
+      if (ComponentKind.of(written).kind() == Kind.SERVICE
+          && !owners.containsValue(written.component().id())) {
+        placeByAddresses(written, rules, census.inventory(), before);
+      }
+    }
+  }
+
+  /**
+   * cAdvisor reports no addresses. But a job that finds containers by DNS has as many targets on a
+   * bridge network as its service has containers. A service that the files mention stays apart.
+   */
+  private void placeByAddresses(
+      LoadedComponent written,
+      FamilyRules rules,
+      Inventory site,
+      Map<WorkloadName, String> before) {
+    String id = written.component().id();
+    List<Target> targets = WorkloadRules.targetsOf(written, site);
+    List<FoundWorkload> open =
+        services.stream()
+            .filter(one -> !owners.containsKey(one.name()) && isApplication(one))
+            .toList();
+    List<FoundWorkload> named =
+        open.stream()
+            .filter(one -> readsJob(written.component(), List.of(one.name().namespace())))
+            .toList();
+    boolean areContainers =
+        !targets.isEmpty() && targets.stream().allMatch(one -> isOnBridge(one, site));
+    List<FoundWorkload> possible =
+        !named.isEmpty() ? named : areContainers ? open : onMachinesOf(targets, open);
+    Stream.<Predicate<FoundWorkload>>of(
+            one -> id.equals(before.get(one.name())),
+            one ->
+                areContainers
+                    && possible.contains(one)
+                    && docker(one).containers().size() == targets.size())
+        .map(test -> open.stream().filter(test).map(FoundWorkload::name).toList())
+        .filter(found -> found.size() == 1)
+        .map(found -> found.get(0))
+        .filter(name -> !isMentioned(name, rules))
+        .findFirst()
+        .ifPresentOrElse(
+            name -> owners.put(name, id),
+            () ->
+                possible.forEach(
+                    one ->
+                        projects
+                            .computeIfAbsent(id, first -> new TreeSet<>())
+                            .add(one.name().namespace())));
+  }
+
+  private static boolean isMentioned(WorkloadName name, FamilyRules rules) {
+    return rules.excludes(name)
+        || Stream.of(name.id(), name.longId())
+            .anyMatch(
+                id -> rules.written().containsKey(id) || rules.reader().changes().isChanged(id));
+  }
+
+  /** Some clouds give such addresses to machines, which then have further targets. */
+  private static boolean isOnBridge(Target target, Inventory site) {
+    return ON_BRIDGE.matcher(target.machine()).matches()
+        && site.targets().stream()
+            .noneMatch(one -> one.machine().equals(target.machine()) && !one.equals(target));
+  }
+
+  private static List<FoundWorkload> onMachinesOf(List<Target> targets, List<FoundWorkload> all) {
+    List<String> machines = Target.values(targets, Target::machine);
+    return all.stream()
+        .filter(one -> !Collections.disjoint(docker(one).machines(), machines))
+        .toList();
+  }
+
+  static FoundWorkload.OnDocker docker(FoundWorkload service) {
+    return service.docker().orElseThrow();
+  }
+
+  /** Returns whether a service is neither a store, nor a proxy, nor a tool of operators. */
+  static boolean isApplication(FoundWorkload service) {
+    return !docker(service).isStore()
+        && !docker(service).isProxy()
+        && !StackChoice.isTool(service.name().name());
   }
 
   private static List<String> hosts(List<Target> targets) {
@@ -97,8 +188,12 @@ final class DockerOwners {
                 || written.stream().anyMatch(one -> readsJob(one.component(), jobs))));
   }
 
-  /** The first kind of match that leads to exactly one service decides. */
-  private Optional<WorkloadName> serviceOf(LoadedComponent written, List<String> hosts) {
+  /**
+   * The first kind of match that leads to exactly one service decides. Among namesakes, that is the
+   * one on the machines of the targets.
+   */
+  private Optional<WorkloadName> serviceOf(LoadedComponent written, List<Target> targets) {
+    List<String> hosts = hosts(targets);
     List<String> names = List.of(written.component().id());
     Predicate<FoundWorkload> isJob = one -> readsJob(written.component(), names(one).toList());
     return Stream.<Predicate<FoundWorkload>>of(
@@ -108,9 +203,10 @@ final class DockerOwners {
             one -> hasName(one, hosts.stream().map(DockerOwners::measured).toList()),
             one -> hasName(one, names),
             one -> runsImageOf(written, one))
-        .map(test -> services.stream().filter(test).map(FoundWorkload::name).toList())
+        .map(test -> services.stream().filter(test).toList())
+        .map(found -> found.size() > 1 && !targets.isEmpty() ? onMachinesOf(targets, found) : found)
         .filter(found -> found.size() == 1)
-        .map(found -> found.get(0))
+        .map(found -> found.get(0).name())
         .findFirst();
   }
 
@@ -161,6 +257,16 @@ final class DockerOwners {
     return owners;
   }
 
+  /** Returns the services, without those that only report on others. */
+  List<FoundWorkload> services() {
+    return services;
+  }
+
+  /** Returns the projects in which a written service may run, if it is none of their services. */
+  Set<String> projectsOf(String written) {
+    return projects.getOrDefault(written, Set.of());
+  }
+
   /** Returns whether a service only reports on others, so that its scrapes show its loss. */
   boolean isAgent(WorkloadName name) {
     return agents.contains(name);
@@ -175,13 +281,15 @@ final class DockerOwners {
         service.checks().stream().filter(one -> !ids.contains(one.check().id())).toList();
     Map<String, String> labels = new HashMap<>(found.labels());
     labels.putAll(own.labels());
+    DockerSteps steps = new DockerSteps(written, found);
     Component both =
         own.toBuilder()
             .checks(
                 Stream.concat(
-                        own.checks().stream().map(one -> withStepOf(found, one)),
+                        own.checks().stream().map(steps::of),
                         added.stream().map(LoadedCheck::check))
                     .toList())
+            .about(steps.of(own.about()))
             .labels(labels)
             .changes(found.changes())
             .reasons(found.reasons())
@@ -191,23 +299,6 @@ final class DockerOwners {
         written.source().withMap(withStacks(written, service)),
         written.parameters(),
         Stream.concat(written.checks().stream(), added.stream()).toList());
-  }
-
-  /** The shipped packs for services start with a command for a systemd unit. */
-  private static Check withStepOf(Component service, Check check) {
-    About about = check.about();
-    Matcher own = UNIT_LOG.matcher(about.runbook());
-    Matcher command = FIRST_COMMAND.matcher(service.about().runbook());
-    return own.find() && command.find()
-        ? check.toBuilder()
-            .about(
-                new About(
-                    about.title(),
-                    about.description(),
-                    command.group() + about.runbook().substring(own.end()),
-                    about.links()))
-            .build()
-        : check;
   }
 
   /**
@@ -226,7 +317,7 @@ final class DockerOwners {
     return keys.overriddenBy(WorkloadStandIns.keys(Map.of(Stacks.KEY, all), keys.place()));
   }
 
-  private static List<String> stacks(LoadedComponent component) {
+  static List<String> stacks(LoadedComponent component) {
     return Stacks.read(new MappingReader(component.source().map(), new Problems()));
   }
 }

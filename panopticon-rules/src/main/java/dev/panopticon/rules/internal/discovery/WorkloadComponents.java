@@ -181,6 +181,7 @@ final class WorkloadComponents {
                     backends.getOrDefault(id, Map.of()),
                     written.keySet())));
     problems.addAll(findings.entrances().addTo(components, rules));
+    problems.addAll(findings.onDocker().addTo(components, rules));
   }
 
   /**

@@ -35,6 +35,7 @@ record WorkloadFindings(
     Set<String> retired,
     Set<WorkloadName> absent,
     FoundEntrances entrances,
+    DockerLinks onDocker,
     Map<WorkloadName, Set<Protocol>> protocols,
     long count,
     String problem,
@@ -59,7 +60,7 @@ record WorkloadFindings(
             workloads.tests(),
             id -> templates.contains(id) || WorkloadRules.isWhole(rules.written().get(id)),
             before);
-    DockerOwners onDocker = new DockerOwners(rules, census);
+    DockerOwners onDocker = new DockerOwners(rules, census, before);
     ids.putAll(onDocker.written());
     // Without basic checks, such pods stay with the workload of their job, or nothing would rate
     // them.
@@ -73,7 +74,8 @@ record WorkloadFindings(
         WorkloadChoices.of(census.workloads(), unowned, workloads, retired).stream()
             .filter(one -> !rules.excludes(one.name()) && !onDocker.isAgent(one.name()))
             .toList();
-    WorkloadPlaces places = new WorkloadPlaces(rules, census, choices, ids);
+    DockerRoutes routes = new DockerRoutes(rules, onDocker, ids);
+    WorkloadPlaces places = new WorkloadPlaces(rules, census, choices, ids, routes);
     choices =
         choices.stream()
             .filter(one -> one.state() != FoundWorkload.State.GONE || places.mayBeMissed(one))
@@ -98,6 +100,7 @@ record WorkloadFindings(
             .map(FoundWorkload::name)
             .collect(Collectors.toSet()),
         places.entrances(),
+        routes.links(),
         census.workloads().stream()
             .filter(one -> one.state().isWanted())
             .collect(Collectors.toMap(FoundWorkload::name, FoundWorkload::protocols)),

@@ -60,6 +60,7 @@ final class WorkloadPlaces {
   private final Inventory inventory;
   private final Linker<WorkloadName> linker;
   private final Map<Route, Instant> routes;
+  private final DockerRoutes onDocker;
   private final Map<String, Map<String, Map<String, Set<String>>>> entrances = new TreeMap<>();
   private final Map<WorkloadName, FoundWorkload> found = new HashMap<>();
   private final Map<WorkloadName, WorkloadChoice> choices = new HashMap<>();
@@ -74,8 +75,10 @@ final class WorkloadPlaces {
       FamilyRules rules,
       Census census,
       List<WorkloadChoice> chosen,
-      Map<WorkloadName, String> ids) {
+      Map<WorkloadName, String> ids,
+      DockerRoutes onDocker) {
     this.rules = rules;
+    this.onDocker = onDocker;
     this.workloads = rules.workloads().orElseThrow();
     this.ids = ids;
     this.inventory = census.inventory();
@@ -158,7 +161,9 @@ final class WorkloadPlaces {
     }
     for (String url : urls) {
       Backend address = Backend.of(Labels.of(Map.of("instance", url)));
-      linker.ofAddress(url, routes).only().ifPresent(owner -> addEntrance(owner, id, address));
+      onDocker
+          .addAddress(id, url, address, linker.ofAddress(url, routes).only())
+          .ifPresent(owner -> addEntrance(owner, id, address));
     }
   }
 
@@ -201,7 +206,8 @@ final class WorkloadPlaces {
   }
 
   private void addBackend(String proxy, Backend backend) {
-    WorkloadName owner = linker.ofBackend(backend, routes).only().orElse(null);
+    WorkloadName owner =
+        onDocker.addBackend(proxy, backend, linker.ofBackend(backend, routes)).orElse(null);
     if (owner == null || backend.labels().isEmpty()) {
       return;
     }

@@ -45,6 +45,11 @@ enum BackendScheme {
       "[a-z]+route/(?<path>[^/]+/[^/]+)(/rule/.+)?"),
   KGATEWAY(
       "kgateway's kube_NAMESPACE_SERVICE_PORT", Path.SERVICE, "kube_(?<path>[^_]+_[^_]+)_[0-9]+"),
+  /** Its Ingress has the same form. Envoy's metrics have underscores in place of colons. */
+  CILIUM(
+      "Cilium's GATEWAY-NAMESPACE/cilium-gateway-NAME/NAMESPACE_SERVICE_PORT",
+      Path.SERVICE,
+      "[^/]+/cilium-(gateway|ingress)[^/]*/(?<path>[a-z0-9-]+[_:][a-z0-9-]+)[_:][a-z0-9-]+"),
   HAPROXY_INGRESS(
       "HAProxy's NAMESPACE_svc_SERVICE_PORT", Path.SERVICE, "(?<path>[^_]+_svc_[^_]+)_[^_]+"),
   /** Contour, and ingress controllers that are built on HAProxy or nginx. */
@@ -81,7 +86,8 @@ enum BackendScheme {
 
   /** Returns whether a name is that of a Service, even if its namespace is not known. */
   static boolean isOfKubernetes(String backend) {
-    return backend.contains("@kubernetes") || ENVOY_GATEWAY.pattern.matcher(backend).matches();
+    return backend.contains("@kubernetes")
+        || Stream.of(ENVOY_GATEWAY, CILIUM).anyMatch(one -> one.pattern.matcher(backend).matches());
   }
 
   /** Returns whether a name is that of a route's second or later rule, which may lead anywhere. */
@@ -95,7 +101,7 @@ enum BackendScheme {
     if (!name.matches()) {
       return List.of();
     }
-    String both = name.group("path").replaceFirst("_svc_|_", "/");
+    String both = name.group("path").replaceFirst("_svc_|[_:]", "/");
     char separator = both.contains("/") ? '/' : '-';
     List<Reading> all = new ArrayList<>();
     for (int at = both.indexOf(separator); at > 0; at = both.indexOf(separator, at + 1)) {

@@ -42,6 +42,7 @@ final class DockerList {
   private static final class Memory {
     private final Map<String, Double> containers = new TreeMap<>();
     private final Set<String> images = new TreeSet<>();
+    private final Set<String> machines = new TreeSet<>();
     private double since = Double.POSITIVE_INFINITY;
     private double lastSeen = Double.NEGATIVE_INFINITY;
     private List<DockerService> awaited = List.of();
@@ -119,6 +120,7 @@ final class DockerList {
                   .values()
                   .removeIf(last -> one.lastSeen - last > WorkloadMemory.REMEMBERED.toSeconds());
               one.images.add(lastSeen.labels().value("image").replaceAll(".*/|[:@].*", ""));
+              one.machines.add(Address.of(lastSeen.labels().value("instance")).shortName());
               return one;
             });
   }
@@ -210,6 +212,9 @@ final class DockerList {
         Set.of(),
         Optional.of(
             new FoundWorkload.OnDocker(
-                service, List.copyOf(memory.containers.keySet()), Set.copyOf(memory.images))));
+                service,
+                List.copyOf(memory.containers.keySet()),
+                Set.copyOf(memory.images),
+                Set.copyOf(memory.machines))));
   }
 }

@@ -2,10 +2,12 @@ package dev.panopticon.rules.internal.inventory;
 
 import dev.panopticon.core.evidence.Workload;
 import dev.panopticon.rules.internal.counter.Protocol;
+import dev.panopticon.rules.internal.words.Words;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A discovered workload, together with its canary.
@@ -33,8 +35,16 @@ public record FoundWorkload(
    *
    * @param containers the names of its containers, or of its service in Swarm
    * @param images the names of its images, without registries and tags
+   * @param machines the short names of those on which it has run
    */
-  public record OnDocker(DockerService service, List<String> containers, Set<String> images) {
+  public record OnDocker(
+      DockerService service, List<String> containers, Set<String> images, Set<String> machines) {
+    /** Returns whether its name or its image is that of a web server or a proxy. */
+    public boolean isProxy() {
+      return Stream.concat(Stream.of(service.name()), images.stream())
+          .anyMatch(name -> Words.PROXY_NAMES.matcher(name).find());
+    }
+
     /** Returns whether its name or its image is that of a store. */
     public boolean isStore() {
       return StackChoice.namesStore(service.name().replace('_', '-'))

@@ -168,7 +168,10 @@ public record BackendChecks(
     List<Position.Proxy> proxies = new ArrayList<>(own.position().proxies());
     proxies.add(
         new Position.Proxy(
-            behind.name(), added, interrupted.isEmpty() ? List.of() : unreached, interrupted));
+            behind.name(),
+            added,
+            interrupted.isEmpty() ? afterReload(unreached, proxy.component()) : unreached,
+            interrupted));
     Position position = new Position(List.of(), proxies);
     List<Reason> reasons =
         added.isEmpty() || own.checks().stream().noneMatch(one -> one.meaning() == Meaning.PODS)
@@ -187,6 +190,23 @@ public record BackendChecks(
                                     .inNamespace(one.runbook())))
                     .toList();
     return own.toBuilder().checks(checks).reasons(reasons).position(position).build();
+  }
+
+  /**
+   * Nothing shows that a service is sound if it is not scraped. So a proxy that cannot connect to
+   * it is only at fault if it has just been reloaded.
+   */
+  private static List<Query> afterReload(List<Query> unreached, Component proxy) {
+    Query reload = proxy.changes().get(RecentChange.Kind.RELOAD);
+    return reload == null
+        ? List.of()
+        : unreached.stream()
+            .map(
+                one ->
+                    Query.of(
+                        "(%s) and on () (%s) > time() - %d"
+                            .formatted(one.text(), reload.text(), RESTART_SECONDS)))
+            .toList();
   }
 
   /**

@@ -88,6 +88,13 @@ public final class Words {
   /** The names of deployments that only export the metrics of something else. */
   public static final String EXPORTER_DEPLOYMENTS = ".*exporter.*|.+-metrics";
 
+  /** Finds the name of a web server or a proxy in that of a container or an image. */
+  public static final Pattern PROXY_NAMES =
+      Pattern.compile("\\b(nginx|caddy|traefik|haproxy|envoy|httpd|proxy)\\b");
+
+  /** Matches the names that many sites give to their main service. */
+  public static final String COMMON_SERVICES = "api|app|web|www";
+
   /** Finds the name of a store in that of a workload which has no telling metrics. */
   public static final Pattern STORE_NAMES =
       Pattern.compile(

@@ -12,6 +12,7 @@ import dev.panopticon.rules.internal.draft.site.RefusalException;
 import dev.panopticon.rules.internal.draft.site.Scrapes;
 import dev.panopticon.rules.internal.draft.site.Site;
 import dev.panopticon.rules.internal.draft.split.Clusters;
+import dev.panopticon.rules.internal.draft.split.ComposeProjects;
 import dev.panopticon.rules.internal.draft.split.Split;
 import dev.panopticon.rules.internal.draft.survey.MembershipSurvey;
 import dev.panopticon.rules.internal.draft.survey.ServerQueries;
@@ -45,6 +46,7 @@ public final class Steps {
     Scrapes scrapes = survey.scrapes();
     List<Target> targets = Split.byLabels(scrapes);
     targets = Split.byWorkloads(scrapes, targets, survey.independentStores(scrapes, targets));
+    targets = ComposeProjects.split(scrapes, targets, survey.containers(scrapes));
     Map<List<String>, List<Membership>> statements = MembershipSurvey.run(server, scrapes);
     targets = Clusters.split(targets, statements);
     return survey.site(scrapes, targets, Clusters.warnings(targets, statements));

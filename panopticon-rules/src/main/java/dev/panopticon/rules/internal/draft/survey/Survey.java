@@ -17,6 +17,7 @@ import dev.panopticon.rules.internal.draft.site.RefusalException;
 import dev.panopticon.rules.internal.draft.site.Scrapes;
 import dev.panopticon.rules.internal.draft.site.Site;
 import dev.panopticon.rules.internal.draft.survey.PackSelectors.Found;
+import dev.panopticon.rules.internal.inventory.DockerQuestions;
 import dev.panopticon.rules.internal.inventory.Inventory;
 import dev.panopticon.rules.internal.inventory.Job;
 import dev.panopticon.rules.internal.inventory.Owners;
@@ -125,6 +126,25 @@ public final class Survey {
       }
     }
     return series;
+  }
+
+  /** Asks for the labels of the containers that cAdvisor sees, if a target is one. */
+  public List<Labels> containers(Scrapes scrapes) {
+    List<String> jobs =
+        catalogue.named("containers").stream()
+            .flatMap(pack -> scrapes.targets().stream().filter(one -> scrapes.isOf(pack, one)))
+            .filter(one -> !one.isPod())
+            .map(one -> one.job().label())
+            .distinct()
+            .toList();
+    return jobs.isEmpty()
+        ? List.of()
+        : server
+            .tryToAsk(new DockerQuestions(jobs, List.of(), List.of()).lastSeen().text())
+            .orElse(List.of())
+            .stream()
+            .map(Sample::labels)
+            .toList();
   }
 
   /** Returns for each job the selectors of the stores whose workloads do not copy each other. */
