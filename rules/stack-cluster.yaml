@@ -59,6 +59,7 @@ parameters:
   nginx_servers: 2
   nginx_connections: 1024
   nginx_vts_servers: 2
+  caddy_servers: 2
   apache_servers: 2
   phpfpm_servers: 2
   ingress_controllers: 2
@@ -105,6 +106,7 @@ include:
     with: { service_job: mailer, service_requests: mails_total, service_failed: mails_failed_total }
     bind: { host: host }
   - { file: nginx-vts.yaml, bind: { host: host, service: shop } }
+  - { file: caddy.yaml, bind: { host: host, service: shop } }
   - { file: php-fpm.yaml, bind: { host: host } }
   - { file: apache.yaml, bind: { host: host, service: php-fpm } }
   - { file: gatus.yaml, bind: { service: apache } }

@@ -53,6 +53,7 @@ class StackTest {
             backup: host warn
             billing: windows-host warn, galera hard
             blackbox: haproxy hard
+            caddy: host warn, shop soft
             cassandra-criteo: host warn
             cassandra: host warn
             ceph: host warn

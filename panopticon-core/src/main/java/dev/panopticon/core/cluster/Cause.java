@@ -238,7 +238,11 @@ public final class Cause {
           + Text.plural(lost.size(), " is", " are")
           + " Ready but cut off from the pod network";
     }
-    return Text.list(nodes(), MAX_NAMED) + Text.plural(lost.size(), " is gone", " are gone");
+    return Text.list(nodes(), MAX_NAMED)
+        + Text.plural(lost.size(), " is gone", " are gone")
+        + (nodes().stream().allMatch(status.nodes()::mayOnlyLackEngine)
+            ? ", or Docker has stopped there"
+            : "");
   }
 
   /** Returns a sentence on what broke and where. */
@@ -309,7 +313,12 @@ public final class Cause {
           .formatted(PLAIN.matcher(node).matches() ? node : "NODE");
     }
     return "First: %s. If it does not respond, restart it from its console."
-        .formatted(PLAIN.matcher(node).matches() ? "`ssh " + node + " uptime`" : "log in to it");
+        .formatted(
+            PLAIN.matcher(node).matches()
+                ? "`ssh %s %s`"
+                    .formatted(
+                        node, status.nodes().mayOnlyLackEngine(node) ? "docker ps" : "uptime")
+                : "log in to it");
   }
 
   /**

@@ -117,12 +117,16 @@ final class ComponentFaults {
             .filter(host -> !host.split("\\.", -1)[0].equals(status.component().id()))
             .map("; its calls to %s fail"::formatted)
             .orElse("")
-        + failing.stream()
-            .findFirst()
-            .filter(first -> first.check().isSymptom() && Signs.provesFault(first.measured()))
-            .filter(first -> status.explainedBy().isEmpty() || status.role() == Role.ROOT_CAUSE)
-            .map(around)
-            .orElse("");
+        + surroundings();
+  }
+
+  private String surroundings() {
+    return failing.stream()
+        .findFirst()
+        .filter(first -> first.check().isSymptom() && Signs.provesFault(first.measured()))
+        .filter(first -> status.role() == Role.ROOT_CAUSE)
+        .map(around)
+        .orElse("");
   }
 
   private String decidingFault() {
@@ -163,7 +167,7 @@ final class ComponentFaults {
     Optional<String> probes = ProbeSteps.describe(first, status.snapshot());
     if (probes.isPresent()) {
       return capitalized(probes.get())
-          + (status.explainedBy().isEmpty() && status.reason().isEmpty()
+          + (status.explainedBy().isEmpty() && status.reason().isEmpty() && surroundings().isEmpty()
               ? "; the reason is not known"
               : "");
     }
@@ -202,6 +206,7 @@ final class ComponentFaults {
     status.checks().stream()
         .map(CheckStatus::measured)
         .filter(check -> check.check().isSymptom() && CheckClauses.isOfNodes(check))
+        .filter(check -> !status.component().position().isOfProxy(check.check()))
         .flatMap(check -> check.voters().stream())
         .filter(voter -> voter.provesFault() || voter.provesWork())
         .forEach(voter -> (voter.provesFault() ? bad : working).add(voter.displayName()));

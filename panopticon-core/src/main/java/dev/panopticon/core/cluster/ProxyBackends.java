@@ -88,7 +88,15 @@ final class ProxyBackends {
   static String whoFails(CheckStatus symptom, ComponentStatus proxy, ClusterStatus status) {
     Check check = symptom.check();
     String id = proxy.component().id();
-    if (proxy.component().position().kind() != Kind.PROXY
+    Position position = proxy.component().position();
+    if (Signs.isBlackboxProbe(check)) {
+      // A host that leads to no known service has only the checks of its proxy and its probe.
+      return position.proxies().size() > 1
+              && proxy.component().checks().stream().allMatch(position::isOfProxy)
+          ? "; its proxy runs, so suspect the service behind it"
+          : "";
+    }
+    if (position.kind() != Kind.PROXY
         || !(check.meaning() == Meaning.REQUESTS || Signs.isLatency(check))
         || !Signs.hasIndependentVoters(check)
         || proxy.troubled().stream().anyMatch(one -> !one.check().isSymptom())) {
@@ -164,9 +172,12 @@ final class ProxyBackends {
   /** Returns whether a trouble of a proxy or probe passes on the failures of another service. */
   boolean isOfOtherService(Trouble cause, Trouble fault) {
     Failing failing = failing(cause);
+    boolean isOwn =
+        failing.unreached.contains(fault.component())
+            || (isUnreached.test(fault)
+                && (failing.hasUnowned || failing.owners.contains(fault.component())));
     return fault.component().position().isBehind(cause.component().id())
-        && !isUnreached.test(fault)
-        && !failing.unreached.contains(fault.component())
+        && !isOwn
         && failing.owners.stream().anyMatch(owner -> !owner.equals(fault.component()));
   }
 

@@ -49,6 +49,9 @@ public final class Nodes {
 
   private final boolean hasUnnamedLoss;
 
+  /** The lost nodes that ran containers of Docker. */
+  private final Set<String> engines = new HashSet<>();
+
   /**
    * Finds the lost nodes.
    *
@@ -70,6 +73,9 @@ public final class Nodes {
     peerGroups.forEach(peers -> peers.stream().filter(this::isSilent).forEach(lost::add));
     peerGroups.removeIf(peers -> Collections.disjoint(lost, peers));
     if (!lost.isEmpty()) {
+      checks.stream()
+          .filter(check -> Signs.isOfContainers(check.check()))
+          .forEach(check -> engines.addAll(of(check)));
       lost.retainAll(proved(components, reports(components)));
     }
   }
@@ -208,6 +214,14 @@ public final class Nodes {
   public boolean isMachine(String name) {
     boolean hasEnded = !pods().isEmpty() && Addresses.isIp(name) && !samples.isScraped(name);
     return !name.contains("://") && !pods().containsKey(name) && !hasEnded;
+  }
+
+  /**
+   * Returns whether a lost node ran Docker. Its exporters are then often containers too, so a
+   * stopped engine looks the same.
+   */
+  public boolean mayOnlyLackEngine(String node) {
+    return engines.contains(node);
   }
 
   /** Returns whether a lost node still runs, but its pods cannot be reached. */

@@ -193,7 +193,9 @@ public final class AlertTexts {
     String state =
         gone.stream().allMatch(status.nodes()::isCutOff)
             ? "Ready but cut off from the pod network. "
-            : "gone. ";
+            : gone.stream().allMatch(status.nodes()::mayOnlyLackEngine)
+                ? "gone, or Docker has stopped there. "
+                : "gone. ";
     String lost =
         gone.isEmpty()
             ? ""

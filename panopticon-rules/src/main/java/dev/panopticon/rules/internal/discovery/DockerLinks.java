@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -24,9 +25,18 @@ import java.util.stream.Stream;
  *
  * @param stacks those that a written component has in place of the default one
  * @param needs the services to which the unknown addresses of a probe may lead
+ * @param owners the id of the component for each host or backend, by its name
  */
 record DockerLinks(
-    Map<String, Set<String>> stacks, Map<String, Set<String>> needs, List<UnknownHost> hosts) {
+    Map<String, Set<String>> stacks,
+    Map<String, Set<String>> needs,
+    List<UnknownHost> hosts,
+    Map<String, String> owners) {
+
+  /** Returns the id of the component that has the checks of a backend. */
+  Optional<String> ownerOf(String backend) {
+    return Optional.ofNullable(owners.get(DockerRoutes.name(backend)));
+  }
 
   /** Changes and adds components, and returns the errors. */
   List<String> addTo(Map<String, LoadedComponent> components, FamilyRules rules) {

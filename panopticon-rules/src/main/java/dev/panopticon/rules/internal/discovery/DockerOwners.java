@@ -289,7 +289,7 @@ final class DockerOwners {
                         own.checks().stream().map(steps::of),
                         added.stream().map(LoadedCheck::check))
                     .toList())
-            .about(steps.of(own.about()))
+            .about(steps.about())
             .labels(labels)
             .changes(found.changes())
             .reasons(found.reasons())

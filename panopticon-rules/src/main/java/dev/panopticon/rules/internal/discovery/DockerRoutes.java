@@ -99,7 +99,7 @@ final class DockerRoutes {
     if (services.isEmpty() || !NAME.matcher(value).matches() || value.endsWith("@internal")) {
       return linked.only();
     }
-    String name = value.replaceFirst("@.*", "").toLowerCase(Locale.ROOT);
+    String name = name(value);
     List<FoundWorkload> reached = reachedBy(proxy);
     Optional<WorkloadName> owner =
         linked
@@ -118,6 +118,11 @@ final class DockerRoutes {
       addUnknown(name, proxy, backend);
     }
     return owner;
+  }
+
+  /** Returns the name of a backend without Traefik's provider. */
+  static String name(String backend) {
+    return backend.replaceFirst("@.*", "").toLowerCase(Locale.ROOT);
   }
 
   private void addUnknown(String name, String entrance, Backend backend) {
@@ -250,7 +255,10 @@ final class DockerRoutes {
             hosts.add(host(id, name, entrances, stacks));
           }
         });
-    return new DockerLinks(stacks, needs, hosts);
+    Map<String, String> byName = new TreeMap<>();
+    known.forEach((name, owner) -> byName.put(name, Objects.requireNonNull(ids.get(owner))));
+    hosts.forEach(host -> byName.put(host.name(), host.id()));
+    return new DockerLinks(stacks, needs, hosts, byName);
   }
 
   /** Returns the stacks that a written component has in place of the default one, if any. */

@@ -3,8 +3,11 @@ package dev.panopticon.rules.internal.discovery;
 import dev.panopticon.core.check.About;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.source.PackHeader;
+import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -23,15 +26,34 @@ record DockerSteps(LoadedComponent written, Component service) {
 
   /** Returns a check with the runbook for its containers. */
   Check of(Check check) {
-    return check.toBuilder().about(of(check.about())).build();
+    Mapping keys =
+        written.checks().stream()
+            .filter(one -> one.check().id().equals(check.id()))
+            .map(LoadedCheck::map)
+            .findFirst()
+            .orElse(written.source().map());
+    boolean isGeneral = check.about().runbook().equals(written.component().about().runbook());
+    boolean isOfLoss = Signs.isLiveness(check) && !Signs.isScrape(check);
+    boolean startsWithLog =
+        isGeneral ? isOfPack(written.source().map()) : isOfLoss && isOfPack(keys);
+    return check.toBuilder().about(changed(check.about(), startsWithLog)).build();
   }
 
-  /** Returns a description with the runbook for its containers. */
-  About of(About about) {
-    return new About(about.title(), about.description(), runbook(about.runbook()), about.links());
+  /** Returns the description of the component, with the runbook for its containers. */
+  About about() {
+    return changed(written.component().about(), isOfPack(written.source().map()));
   }
 
-  private String runbook(String own) {
+  private static boolean isOfPack(Mapping keys) {
+    return keys.get("runbook").filter(one -> PackHeader.isDefault(one.place())).isPresent();
+  }
+
+  private About changed(About about, boolean startsWithLog) {
+    return new About(
+        about.title(), about.description(), runbook(about.runbook(), startsWithLog), about.links());
+  }
+
+  private String runbook(String own, boolean startsWithLog) {
     Matcher command = FIRST_COMMAND.matcher(service.about().runbook());
     Matcher unit = UNIT_LOG.matcher(own);
     if (!command.find()) {
@@ -43,18 +65,6 @@ record DockerSteps(LoadedComponent written, Component service) {
     if (own.startsWith(TOP)) {
       return "First: `docker stats --no-stream`" + own.substring(TOP.length());
     }
-    return isGeneralOfPack(own)
-        ? command.group() + ". " + own.replaceFirst("^First:", "Then:")
-        : own;
-  }
-
-  private boolean isGeneralOfPack(String runbook) {
-    return runbook.equals(written.component().about().runbook())
-        && written
-            .source()
-            .map()
-            .get("runbook")
-            .filter(one -> PackHeader.isDefault(one.place()))
-            .isPresent();
+    return startsWithLog ? command.group() + ". " + own.replaceFirst("^First:", "Then:") : own;
   }
 }

@@ -25,6 +25,7 @@ final class WorkloadOwnerships {
   private final FamilyRules rules;
   private final WorkloadRules workloads;
   private final Census census;
+  private final WorkloadFindings findings;
   private final Linker<WorkloadName> linker;
   private final Map<WorkloadName, WorkloadMember> members = new HashMap<>();
 
@@ -32,6 +33,7 @@ final class WorkloadOwnerships {
     this.rules = rules;
     this.workloads = rules.workloads().orElseThrow();
     this.census = census;
+    this.findings = findings;
     this.linker = Linker.of(census.workloads());
     for (WorkloadMember member : findings.members()) {
       member.choice().workloads().forEach(one -> members.put(WorkloadName.of(one), member));
@@ -48,7 +50,15 @@ final class WorkloadOwnerships {
 
   /** Returns the owner of a backend, which is its proxy unless it leads to a workload. */
   Ownership ofBackend(String thing, Backend backend, String proxy) {
-    return linked(thing, linker.ofBackend(backend, census.routes()), proxy);
+    Decision<WorkloadName> linked = linker.ofBackend(backend, census.routes());
+    String host = backend.labels().values().stream().findFirst().orElse("");
+    return findings
+        .onDocker()
+        .ownerOf(host)
+        .filter(any -> linked.only().isEmpty())
+        .map(
+            id -> new Ownership(thing, id, "guess: by the names of the projects that it may reach"))
+        .orElseGet(() -> linked(thing, linked, proxy));
   }
 
   /**

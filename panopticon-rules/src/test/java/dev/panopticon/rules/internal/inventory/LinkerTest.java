@@ -58,6 +58,9 @@ class LinkerTest {
           httproute/shop/cart-admin/rule/0,            ''
           httproute/bank/cart/rule/0,                  ''
           kube_shop_cart_80,                           shop/cart
+          edge/cilium-gateway-public/shop_cart_80,     shop/cart
+          edge/cilium-ingress/shop:cart:http,          shop/cart
+          edge/cilium-gateway-cart/bank_cart_80,       ''
           shop_svc_cart_http,                          shop/cart
           shop/cart/80/da39a3ee5e,                     shop/cart
           outbound|80||cart.shop.svc.cluster.local,    shop/cart

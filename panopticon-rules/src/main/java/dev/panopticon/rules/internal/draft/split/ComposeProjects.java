@@ -79,8 +79,9 @@ public final class ComposeProjects {
   }
 
   private boolean staysTogether(Target target) {
-    return scrapes.catalogue().packs().stream()
-        .anyMatch(pack -> !SPLIT.contains(pack.kind()) && scrapes.isOf(pack, target));
+    return !scrapes.systems(target).isEmpty()
+        && scrapes.catalogue().packs().stream()
+            .noneMatch(pack -> SPLIT.contains(pack.kind()) && scrapes.isOf(pack, target));
   }
 
   /**

@@ -58,6 +58,8 @@ class DockerNodesIT {
           .as(lost.explain())
           .map(Cause::nodes)
           .containsExactly(List.of("cedar"));
+      assertThat(lost.causes().get(0).sentence()).contains("or Docker has stopped there");
+      assertThat(lost.causes().get(0).firstStep()).contains("`ssh cedar docker ps`");
       assertThat(lost.causes().get(0).otherFaults())
           .singleElement()
           .asString()

@@ -92,6 +92,9 @@ final class DockerSite {
     Machine machine = machines.get(0);
     boolean runs = true;
 
+    /** The number of its container, if another with the same name stands for a replica. */
+    int number = 1;
+
     /** The seconds after which each of its containers ends; 0 if they last. */
     int life;
 
@@ -275,7 +278,10 @@ final class DockerSite {
     return isSwarm()
         ? "%s_%s.1.%025d".formatted(service.project, service.name, service.id)
         : "%s-%s-%s"
-            .formatted(service.project, service.name, service.isOneOff ? "run-0a1b2c3d4e5f" : "1");
+            .formatted(
+                service.project,
+                service.name,
+                service.isOneOff ? "run-0a1b2c3d4e5f" : service.number);
   }
 
   private String labels(Service service) {
