@@ -90,3 +90,7 @@ tests:
       - { at: 1m, set: { 'up{job="caddy"}': 0 } }
       - { at: 1m59s, expect: { caddy/up: healthy } }
       - { at: 2m, expect: { caddy/up: critical } }
+  the state of an upstream is not a number:
+    parameters: *shop
+    set: { 'caddy_reverse_proxy_upstreams_healthy{upstream="wiki:80"}': NaN }
+    expect: { caddy/upstreams: unknown }

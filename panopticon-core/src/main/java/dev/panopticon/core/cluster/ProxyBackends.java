@@ -175,7 +175,9 @@ final class ProxyBackends {
     boolean isOwn =
         failing.unreached.contains(fault.component())
             || (isUnreached.test(fault)
-                && (failing.hasUnowned || failing.owners.contains(fault.component())));
+                && (failing.hasUnowned
+                    || failing.owners.contains(fault.component())
+                    || Timing.isKnownCause(cause, fault)));
     return fault.component().position().isBehind(cause.component().id())
         && !isOwn
         && failing.owners.stream().anyMatch(owner -> !owner.equals(fault.component()));

@@ -182,7 +182,7 @@ final class ComponentKeys {
             "unless",
             new Many(Notation.PROMQL, 1, true),
             "Queries that have a sample for each backend that the proxy cannot connect to. The "
-                + "proxy is then the cause, provided that the service has answered its recent scrapes. "
+                + "proxy is then the cause, provided that the service has answered its recent scrapes, or is not scraped and the proxy has just been reloaded. "
                 + "On Kubernetes, its other backends must fail too."),
         Key.optional(
             "reasons",
