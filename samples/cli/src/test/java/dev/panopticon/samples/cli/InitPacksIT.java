@@ -99,7 +99,7 @@ class InitPacksIT {
    * their instances.
    */
   private static final String NEED_THEIR_METRIC =
-      "cassandra-criteo|flux|glusterfs-space|istio|rabbitmq|weave-net"
+      "caddy|cassandra-criteo|flux|glusterfs-space|istio|rabbitmq|weave-net"
           + "|keycloak|zookeeper"
           + "|galera|glusterfs|kafka|kafka-kraft|mysql|systemd-units";
 

@@ -37,10 +37,12 @@ public final class OtherSigns {
    */
   public OtherSigns(Catalogue catalogue, Set<String> collected) {
     this.collected = collected;
-    // A probe has nothing to rate without its result.
+    // A probe has nothing to rate without its result, nor a proxy without the requests that find
+    // it.
     systems =
         catalogue.packs().stream()
             .filter(one -> one.isSystem() && one.kind() != Kind.PROBE)
+            .filter(one -> one.kind() != Kind.PROXY || !isFoundByDurations(one))
             .toList();
     for (Pack pack : catalogue.packs()) {
       for (Pack.Parameter job : jobs(pack)) {
@@ -49,6 +51,12 @@ public final class OtherSigns {
                 name -> readers.computeIfAbsent(name, key -> new HashSet<>()).add(job.foundBy()));
       }
     }
+  }
+
+  private static boolean isFoundByDurations(Pack pack) {
+    return pack.selectors().stream()
+        .flatMap(selector -> QueryFacts.of(selector).metrics().stream())
+        .anyMatch(metric -> metric.endsWith("_seconds_count"));
   }
 
   /**
