@@ -21,9 +21,11 @@ record StoppedContainers(ClusterStatus status) {
         .history()
         .forEach(one -> history.put(Fault.key(one.component(), one.check()), one));
     Fault start = history.get(Fault.key(failing.component().id(), symptom.check().id()));
+    if (start == null) {
+      return "";
+    }
     List<String> stopped = new ArrayList<>();
-    for (ComponentStatus component :
-        start == null ? List.<ComponentStatus>of() : status.components()) {
+    for (ComponentStatus component : status.components()) {
       String id = component.component().id();
       for (CheckStatus check : component.checks()) {
         Fault fault = history.get(Fault.key(id, check.check().id()));

@@ -85,6 +85,10 @@ class DockerLinksIT {
               + "  miniflux: { behind: { %s-office: { %s } } }\n"
                   .formatted(proxy, isCaddy ? "host: news.example.org" : "service: news@docker");
       assertThat(server.discover(named, calm).component(news)).isEmpty();
+      String leftToProxy = rules + "  %s: { enabled: false }\n".formatted(news);
+      assertThat(server.status(leftToProxy, outages.get(2).to().minus(Scrapes.INTERVAL)).causes())
+          .asString()
+          .contains("the proxy answers, so the service behind it fails");
     }
   }
 
