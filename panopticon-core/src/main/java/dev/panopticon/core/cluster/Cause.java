@@ -135,7 +135,20 @@ public final class Cause {
 
   /** Returns how bad it is. */
   public Rating rating() {
-    return isNodes() ? lost.get(0).rating() : root().rating();
+    if (isNodes()) {
+      return lost.get(0).rating();
+    }
+    return takesAddressDown() ? Rating.CRITICAL : root().rating();
+  }
+
+  /** A service that has stopped on one of its machines is no reserve if a probe fails for it. */
+  private boolean takesAddressDown() {
+    Diagnosis diagnosis = status.diagnosis();
+    return root().rating() == Rating.WARNING
+        && diagnosis.decidingFaults(id()).stream().anyMatch(Trouble::hasStoppedContainers)
+        && diagnosis
+            .linksFrom(Set.of(id()))
+            .anyMatch(link -> link.fault().isOfProbe() && link.fault().isCritical());
   }
 
   /** Returns the root causes that it stands for. There is one, unless nodes explain them. */
@@ -301,7 +314,12 @@ public final class Cause {
       return describe + "then drain it and read the log of its network plugin.";
     }
     return "First: %s. If it does not respond, restart it from its console."
-        .formatted(PLAIN.matcher(node).matches() ? "`ssh " + node + " uptime`" : "log in to it");
+        .formatted(
+            PLAIN.matcher(node).matches()
+                ? "`ssh %s %s`"
+                    .formatted(
+                        node, status.nodes().mayOnlyLackEngine(node) ? "docker ps" : "uptime")
+                : "log in to it");
   }
 
   /**

@@ -17,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -32,6 +33,7 @@ final class ComponentFaults {
   private final Rating rating;
   private final CheckClauses clauses;
   private final Unmeasured unmeasured;
+  private final Function<CheckStatus, String> around;
 
   /** The failing checks; the one that says most about the rating comes first. */
   private final List<CheckStatus> failing;
@@ -46,6 +48,7 @@ final class ComponentFaults {
    * @param rating the rating to explain
    * @param hurtsOthers whether it explains faults of other components
    * @param ownPart leaves out the voters of a check whose failures belong to other components
+   * @param around returns the clauses about other components that follow a symptom
    */
   ComponentFaults(
       ComponentStatus status,
@@ -53,7 +56,9 @@ final class ComponentFaults {
       Rating rating,
       boolean hurtsOthers,
       Unmeasured unmeasured,
-      UnaryOperator<CheckStatus> ownPart) {
+      UnaryOperator<CheckStatus> ownPart,
+      Function<CheckStatus, String> around) {
+    this.around = around;
     this.status = status;
     this.unmeasured = unmeasured;
     this.name = name;
@@ -111,7 +116,17 @@ final class ComponentFaults {
             .failingHost()
             .filter(host -> !host.split("\\.", -1)[0].equals(status.component().id()))
             .map("; its calls to %s fail"::formatted)
-            .orElse("");
+            .orElse("")
+        + surroundings();
+  }
+
+  private String surroundings() {
+    return failing.stream()
+        .findFirst()
+        .filter(first -> first.check().isSymptom() && Signs.provesFault(first.measured()))
+        .filter(first -> status.role() == Role.ROOT_CAUSE)
+        .map(around)
+        .orElse("");
   }
 
   private String decidingFault() {
@@ -152,7 +167,7 @@ final class ComponentFaults {
     Optional<String> probes = ProbeSteps.describe(first, status.snapshot());
     if (probes.isPresent()) {
       return capitalized(probes.get())
-          + (status.explainedBy().isEmpty() && status.reason().isEmpty()
+          + (status.explainedBy().isEmpty() && status.reason().isEmpty() && surroundings().isEmpty()
               ? "; the reason is not known"
               : "");
     }
@@ -191,6 +206,7 @@ final class ComponentFaults {
     status.checks().stream()
         .map(CheckStatus::measured)
         .filter(check -> check.check().isSymptom() && CheckClauses.isOfNodes(check))
+        .filter(check -> !status.component().position().isOfProxy(check.check()))
         .flatMap(check -> check.voters().stream())
         .filter(voter -> voter.provesFault() || voter.provesWork())
         .forEach(voter -> (voter.provesFault() ? bad : working).add(voter.displayName()));

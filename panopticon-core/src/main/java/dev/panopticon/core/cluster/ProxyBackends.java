@@ -6,6 +6,7 @@ import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Position;
+import dev.panopticon.core.evidence.Signs;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -80,6 +81,37 @@ final class ProxyBackends {
         : check;
   }
 
+  /**
+   * Returns a clause on whose fault a symptom of a proxy is, or an empty string. A proxy that
+   * answers only reports on its backends, unless it is known to fail a sound service.
+   */
+  static String whoFails(CheckStatus symptom, ComponentStatus proxy, ClusterStatus status) {
+    Check check = symptom.check();
+    String id = proxy.component().id();
+    Position position = proxy.component().position();
+    if (Signs.isBlackboxProbe(check)) {
+      // A host that leads to no known service has only the checks of its proxy and its probe.
+      return position.proxies().size() > 1
+              && proxy.component().checks().stream().allMatch(position::isOfProxy)
+          ? "; its proxy runs, so suspect the service behind it"
+          : "";
+    }
+    if (position.kind() != Kind.PROXY
+        || !(check.meaning() == Meaning.REQUESTS || Signs.isLatency(check))
+        || !Signs.hasIndependentVoters(check)
+        || proxy.troubled().stream().anyMatch(one -> !one.check().isSymptom())) {
+      return "";
+    }
+    boolean failsSoundService =
+        status.components().stream()
+            .anyMatch(
+                one -> one.component().position().isBehind(id) && one.explainedBy().contains(id));
+    return failsSoundService
+        ? ""
+        : "; the proxy answers, so the service behind it "
+            + (Signs.isLatency(check) ? "is slow" : "fails");
+  }
+
   /** Returns the faults of the services that report all the failures of a proxy or probe. */
   Stream<Trouble> ofOwners(Trouble fault) {
     Failing failing = failing(fault);
@@ -140,9 +172,14 @@ final class ProxyBackends {
   /** Returns whether a trouble of a proxy or probe passes on the failures of another service. */
   boolean isOfOtherService(Trouble cause, Trouble fault) {
     Failing failing = failing(cause);
+    boolean isOwn =
+        failing.unreached.contains(fault.component())
+            || (isUnreached.test(fault)
+                && (failing.hasUnowned
+                    || failing.owners.contains(fault.component())
+                    || Timing.isKnownCause(cause, fault)));
     return fault.component().position().isBehind(cause.component().id())
-        && !isUnreached.test(fault)
-        && !failing.unreached.contains(fault.component())
+        && !isOwn
         && failing.owners.stream().anyMatch(owner -> !owner.equals(fault.component()));
   }
 

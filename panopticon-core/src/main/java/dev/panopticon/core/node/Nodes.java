@@ -58,6 +58,9 @@ public final class Nodes {
 
   private final boolean hasUnnamedLoss;
 
+  /** The lost nodes that ran containers of Docker. */
+  private final Set<String> engines = new HashSet<>();
+
   /**
    * Finds the lost nodes.
    *
@@ -79,6 +82,9 @@ public final class Nodes {
     peerGroups.forEach(peers -> peers.stream().filter(this::isSilent).forEach(lost::add));
     peerGroups.removeIf(peers -> Collections.disjoint(lost, peers));
     if (!lost.isEmpty()) {
+      checks.stream()
+          .filter(check -> Signs.isOfContainers(check.check()))
+          .forEach(check -> engines.addAll(of(check)));
       lost.retainAll(proved(components, reports(components)));
     }
     samples.notReady().stream().filter(node -> !lost.contains(node)).forEach(notReady::add);
@@ -221,6 +227,14 @@ public final class Nodes {
     return !name.contains("://") && !pods().containsKey(name) && !hasEnded;
   }
 
+  /**
+   * Returns whether a lost node ran Docker. Its exporters are then often containers too, so a
+   * stopped engine looks the same.
+   */
+  public boolean mayOnlyLackEngine(String node) {
+    return engines.contains(node);
+  }
+
   /** Returns whether a lost node still runs, but its pods cannot be reached. */
   public boolean isCutOff(String node) {
     return samples.isCutOff(node);
@@ -254,7 +268,10 @@ public final class Nodes {
     if (isOnlyNotReady(node)) {
       return "NotReady";
     }
-    return isCutOff(node) ? "Ready but cut off from the pod network" : "gone";
+    if (isCutOff(node)) {
+      return "Ready but cut off from the pod network";
+    }
+    return mayOnlyLackEngine(node) ? "gone, or Docker has stopped there" : "gone";
   }
 
   /** Returns whether a node answers, and is not lost all the same. */
