@@ -135,6 +135,14 @@ final class LostNodeFinder {
             .allMatch(voter -> areBadVotesExpected && voter.vote() != Vote.SILENT);
   }
 
+  /** The failed requests of a proxy may have a cause behind it, and are then not its own. */
+  private boolean isOnlyLostProxy(ComponentStatus component, List<CheckStatus> explained) {
+    return component.component().position().isEntrance()
+        && component.role() == Role.ROOT_CAUSE
+        && status.diagnosis().decidingFaults(component.component().id()).stream()
+            .allMatch(fault -> fault.check() != null && explained.contains(fault.check()));
+  }
+
   private Loss lostNode(String node, Map<ComponentStatus, List<CheckStatus>> faults) {
     Map<String, Rating> own = new LinkedHashMap<>();
     List<String> explains = new ArrayList<>();
@@ -144,7 +152,8 @@ final class LostNodeFinder {
           Rating otherwise =
               component.troubled().isEmpty() ? status.diagnosis().blamedRating(id) : Rating.WARNING;
           own.put(id, checks.isEmpty() ? otherwise : checks.get(0).rating());
-          if (checks.size() == component.troubled().stream().filter(Signs::isOwn).count()) {
+          if (checks.size() == component.troubled().stream().filter(Signs::isOwn).count()
+              || isOnlyLostProxy(component, checks)) {
             explains.add(id);
           }
         });
