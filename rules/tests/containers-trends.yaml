@@ -23,3 +23,20 @@ tests:
   cAdvisor is down:
     set: { up: 0 }
     expect: { containers-trends/up: critical }
+  outage, one of two containers keeps crashing:
+    answer:
+      containers-trends/crashes: |
+        restarts{instance="a:8080",name="web"} 5
+        restarts{instance="a:8080",name="db"} 1
+    expect: { containers-trends/crashes: critical }
+    explains: web
+  outage, Swarm keeps replacing a task, whose restarts have no machine:
+    answer: { containers-trends/crashes: 'restarts{name="shop_api.1"} 3' }
+    expect: { containers-trends/crashes: critical }
+  everyday event, no container is restarted:
+    answer: { containers-trends/crashes: "# no sample" }
+    expect: { cluster: healthy }
+  everyday event, the engine restarts within a minute:
+    steps:
+      - { at: 1m, answer: { containers-trends/sight: 'blind{instance="a:8080"} 1' } }
+      - { at: 1m50s, answer: { containers-trends/sight: 'blind{instance="a:8080"} 0' }, expect: { cluster: healthy } }
