@@ -302,8 +302,7 @@ final class Failures {
                     round.isWithin(
                         blame.isSymptom(place) ? Times.LINGER : Times.MAX_PAUSE, one.changedAt))
             .filter(one -> !blame.areNodesBack(one.place))
-            .filter(
-                one -> hasSameCause(place, one) || (comesAndGoes(one) && !hasNewCause(place, one)))
+            .filter(one -> hasSameCause(place, one) || comesAndGoes(place, one))
             .reduce((first, later) -> later);
     if (earlier.filter(one -> one.hasAlert() && hasSameCause(place, one)).isPresent()) {
       change(earlier.get(), State.FAILING);
@@ -370,15 +369,23 @@ final class Failures {
     }
   }
 
-  /** A failure that has returned before, or is back at once, is flapping under any cause. */
-  private boolean comesAndGoes(TrackedFailure earlier) {
-    return earlier.returns > 0 || round.isWithin(Times.MAX_FIRST_PAUSE, earlier.changedAt);
+  /**
+   * A failure that has returned before is flapping under any cause. So is one that is back at once,
+   * unless it is a symptom of another fault.
+   */
+  private boolean comesAndGoes(Place place, TrackedFailure earlier) {
+    return earlier.returns > 0
+        || (round.isWithin(Times.MAX_FIRST_PAUSE, earlier.changedAt)
+            && !hasNewCause(place, earlier));
   }
 
   /** Two faults of different components that have the same symptom are not one that returns. */
   private boolean hasNewCause(Place place, TrackedFailure earlier) {
     return blame.isSymptom(place)
-        && !Objects.requireNonNull(earlier.incident).cause.equals(place.component());
+        && !Objects.requireNonNull(earlier.incident).cause.equals(place.component())
+        && blame.roots(place).stream()
+            .flatMap(root -> round.status.component(root).flatMap(ComponentStatus::since).stream())
+            .anyMatch(earlier.changedAt::isBefore);
   }
 
   /** A symptom that returns for another reason does not continue its old incident. */
