@@ -184,6 +184,17 @@ tests:
       traefik-trends/lost-services/steady: steady{service="wiki"} 0.2
       traefik-trends/lost-services/unrouted: unrouted 0.11
     expect: { traefik-trends/lost-services: critical }
+  a lost route is reported until few requests get 404:
+    steps:
+      - at: 0s
+        answer:
+          traefik-trends/lost-services/known: known{service="wiki"} 1
+          traefik-trends/lost-services/steady: steady{service="wiki"} 1
+          traefik-trends/lost-services/unrouted: unrouted 1
+      - { at: 2m, set: { steady: 0, unrouted: 0.1 } }
+      - { at: 4m, expect: { traefik-trends/lost-services: critical } }
+      - { at: 5m, set: { unrouted: 0.099 } }
+      - { at: 8m, expect: { traefik-trends/lost-services: healthy } }
   everyday event, a service becomes idle while the usual 404s go on:
     answer:
       traefik-trends/lost-services/known: known{service="wiki"} 1

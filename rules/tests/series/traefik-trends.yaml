@@ -74,6 +74,17 @@ tests:
     series:
       'traefik_service_requests_total{job="traefik",instance="t1:8082",service="wiki",protocol="http",code="200"}': 0+20x152 stale
     expect: { traefik-trends/lost-services: healthy }
+  a service falls idle amid the usual answers of a scanner:
+    series:
+      'traefik_service_requests_total{job="traefik",instance="t1:8082",service="wiki",protocol="http",code="200"}': 0+20x152 3040x7
+      'traefik_entrypoint_requests_total{code="404"}': 0+60x160
+    expect: { traefik-trends/lost-services/wiki: idle }
+  a route is lost while another service answers many 404s itself:
+    series:
+      'traefik_service_requests_total{job="traefik",instance="t1:8082",service="wiki",protocol="http",code="200"}': 0+20x152 stale
+      'traefik_service_requests_total{job="traefik",instance="t1:8082",service="shop",protocol="http",code="404"}': 0+300x160
+      'traefik_entrypoint_requests_total{code="404"}': 0+300x152 45920+320x7
+    expect: { traefik-trends/lost-services/wiki: critical }
   a scanner comes while a service with bursts is idle:
     series:
       'traefik_service_requests_total{job="traefik",instance="t1:8082",service="wiki",protocol="http",code="200"}': 0x130 600+600x3 2400x25

@@ -256,7 +256,10 @@ final class ProxyBackends {
         isByBackend && !unowned.isEmpty());
   }
 
-  /** All checks of a probe have the same addresses, so any copy shows their owner. */
+  /**
+   * All checks of a probe have the same addresses, so any copy shows their owner. The same holds
+   * for a check that cannot be copied, because it compares a backend with the whole proxy.
+   */
   private List<CheckStatus> copies(Trouble fault, Component service) {
     Check original = Objects.requireNonNull(fault.check()).check();
     String copy = Position.Proxy.copyId(fault.component().id(), original.id());
@@ -265,8 +268,13 @@ final class ProxyBackends {
         .flatMap(
             proxy ->
                 checks.getOrDefault(service.id(), List.of()).stream()
-                    .filter(one -> proxy.checks().contains(one.check().id())))
-        .filter(one -> fault.isOf(Kind.PROBE) || one.check().id().equals(copy))
+                    .filter(one -> proxy.checks().contains(one.check().id()))
+                    .filter(
+                        one ->
+                            fault.isOf(Kind.PROBE)
+                                || one.check().id().equals(copy)
+                                || (original.requests().isEmpty()
+                                    && !proxy.checks().contains(copy))))
         .filter(one -> one.check().voters().by().equals(original.voters().by()))
         .toList();
   }

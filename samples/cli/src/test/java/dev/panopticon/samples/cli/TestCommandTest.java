@@ -90,6 +90,7 @@ class TestCommandTest {
                 outdated: one (%1$s:7:3)
                   proxy/routers no longer queries what is given at %1$s:4:4: write traffic: { proxy: 20 a second }
                   proxy/lost-routes has no data in this test: answer proxy/lost-routes/missing, proxy/lost-routes/routed, proxy/lost-routes/earlier
+                  proxy/lost-services has no data in this test: answer proxy/lost-services/known, proxy/lost-services/routed, proxy/lost-services/steady, proxy/lost-services/unrouted, proxy/lost-services/usual
                 outdated: two (%1$s:8:3)
                 2 tests: 0 passed, 0 failed, 0 wrong, 2 outdated; 2 expectations skipped (--strict fails on these tests)
                 """
