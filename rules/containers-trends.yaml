@@ -45,7 +45,7 @@ checks:
     by: host
     voters: 0
     healthy: value == 0
-    else: unknown
+    else: warning
     combine: worst
     for: 1m               # ours: the engine restarts within a minute
   crashes:

@@ -74,7 +74,6 @@ parameters:
   prometheus_servers: 2
   alertmanagers: 2
 include:
-  - { file: containers.yaml, bind: { host: host } }
   - { file: zookeeper-exporter.yaml, bind: { host: host } }
   - consul.yaml
   - { file: nomad.yaml, bind: { host: host, discovery: consul-servers } }
@@ -105,8 +104,8 @@ include:
     as: mailer
     with: { service_job: mailer, service_requests: mails_total, service_failed: mails_failed_total }
     bind: { host: host }
-  - { file: nginx-vts.yaml, bind: { host: host, service: shop } }
   - { file: caddy.yaml, bind: { host: host, service: shop } }
+  - { file: nginx-vts.yaml, bind: { host: host, service: shop } }
   - { file: php-fpm.yaml, bind: { host: host } }
   - { file: apache.yaml, bind: { host: host, service: php-fpm } }
   - { file: gatus.yaml, bind: { service: apache } }
@@ -237,6 +236,9 @@ components:
   haproxy:
     extends: [haproxy.yaml, haproxy-trends.yaml]
     bind: { host: host, service: shop }
+  containers:
+    extends: [containers.yaml, containers-trends.yaml]
+    bind: { host: host }
   traefik:
     extends: [traefik.yaml, traefik-trends.yaml]
     bind: { host: host }

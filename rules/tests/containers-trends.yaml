@@ -19,7 +19,7 @@ tests:
     expect: { containers-trends/crashes: unknown }
   cAdvisor sees no container:
     answer: { containers-trends/sight: 'blind{instance="a:8080"} 1' }
-    expect: { containers-trends/sight: unknown }
+    expect: { containers-trends/sight: warning }
   cAdvisor is down:
     set: { up: 0 }
     expect: { containers-trends/up: critical }
@@ -40,3 +40,6 @@ tests:
     steps:
       - { at: 1m, answer: { containers-trends/sight: 'blind{instance="a:8080"} 1' } }
       - { at: 1m50s, answer: { containers-trends/sight: 'blind{instance="a:8080"} 0' }, expect: { cluster: healthy } }
+  the sight cannot be rated:
+    answer: { containers-trends/sight: 'blind{instance="a:8080"} NaN' }
+    expect: { containers-trends/sight: unknown }

@@ -79,7 +79,7 @@ tests:
   cAdvisor becomes blind, and reports only the machine:
     series:
       'container_last_seen{id="/11"}': 0+30x6 _
-    expect: { containers-trends/sight: unknown }
+    expect: { containers-trends/sight: warning }
   all containers of a machine end, and cAdvisor still reports its units:
     series:
       'container_last_seen{id="/11"}': 0+30x6 _

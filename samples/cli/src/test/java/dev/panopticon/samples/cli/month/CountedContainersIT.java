@@ -30,7 +30,7 @@ class CountedContainersIT {
 
   @ParameterizedTest
   @MethodSource("dev.panopticon.samples.cli.month.DockerExcusesIT#engines")
-  void crashLoop_isCritical_andBlindnessIsUnknown(String engine) throws Exception {
+  void crashLoop_isCritical_andBlindnessIsAWarning(String engine) throws Exception {
     TestSize.skipUnlessFullOr(engine, "compose ALLOY");
     DockerSite site = new DockerSite(engine);
     Service web = site.add("shop", "web", "app:1");
@@ -61,6 +61,6 @@ class CountedContainersIT {
     assertThat(ratings.subList(7, 10)).as("crashes in %s", ratings).containsOnly(Rating.CRITICAL);
     assertThat(ratings.subList(15, 18)).as("a repair in %s", ratings).containsOnly(Rating.HEALTHY);
     assertThat(ratings.subList(18, 21)).as("%s", ratings).doesNotContain(Rating.CRITICAL);
-    assertThat(ratings.subList(21, 27)).as("blind in %s", ratings).containsOnly(Rating.UNKNOWN);
+    assertThat(ratings.subList(21, 27)).as("blind in %s", ratings).containsOnly(Rating.WARNING);
   }
 }
