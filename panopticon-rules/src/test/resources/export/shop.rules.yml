@@ -128,17 +128,42 @@ groups:
      vector(time()) and on() (panopticon:check_votes{cluster="shop",vote!="unheard"} > 0 or group(up{job="web"}) or group(db_free_bytes) or group(db_size_bytes))
      or max(last_over_time(panopticon_numbers:last_data{cluster="shop"}[86400s])) or vector(-172800)
 
+  - record: panopticon_numbers:targets
+    labels: {cluster: shop}
+    expr: |-
+     label_replace(vector(0), "component","db","","")
+  - record: panopticon_numbers:down_targets
+    labels: {cluster: shop}
+    expr: |-
+     label_replace(group by(job,instance)(up == 0 and on(job,instance) (db_free_bytes offset 75s or db_size_bytes offset 75s or panopticon_numbers:down_targets{cluster="shop",component="db"})), "component","db","","")
+  - record: panopticon_numbers:sources
+    labels: {cluster: shop}
+    expr: |-
+     label_replace(label_replace(999 - clamp_max(count(panopticon_numbers:down_targets{cluster="shop",component="db"}) or vector(0), 999) or vector(0), "check","space","",""), "component","db","","")
+  # A lost sample is no repair. If a failing vote ends after the check has lost a source, such as a target, its
+  # rating is kept until the source is back, the number of targets changes, or the rules do. The value is
+  # 4 * the earlier number of sources + the rating.
+  - record: panopticon_numbers:kept
+    labels: {cluster: shop}
+    expr: |-
+     (max by(component,check)(panopticon_numbers:kept{cluster="shop"})
+      unless on(component) (changes(panopticon_numbers:targets{cluster="shop"}[30001ms]) > 0 and panopticon_numbers:targets{cluster="shop"} > 0
+       or changes(panopticon:component_fingerprint{cluster="shop"}[30001ms]) > 0)
+     or 4 * max by(component,check)(max_over_time(panopticon_numbers:sources{cluster="shop"}[75s])
+       unless on(component) (changes(panopticon_numbers:targets{cluster="shop"}[75s]) > 0 and panopticon_numbers:targets{cluster="shop"} > 0)) + (max by(component,check)(panopticon:check_rating{cluster="shop"} offset 15s) > 0)
+      and on(component,check) panopticon:check_votes{cluster="shop",vote=~"1|2|3"} < panopticon:check_votes{cluster="shop",vote=~"1|2|3"} offset 15s) >= 4 * (max by(component,check)(panopticon_numbers:sources{cluster="shop"}) + 1)
   # The ratings of checks, from their votes. The first alternative that has a check decides: healthy (0),
   # critical (3), unknown (2), and otherwise a warning. A check without current votes is unknown.
   - record: panopticon:check_measured_rating
     labels: {cluster: shop}
     expr: |-
-     ((0 * group by(component,check)(sum by(component,check)(panopticon:check_votes{cluster="shop",check="space",vote!="0"}) == 0)
-       or 3 * group by(component,check)(panopticon:check_votes{cluster="shop",check="space",vote="3"} > 0)
-       or 2 * group by(component,check)(2 * sum by(component,check)(panopticon:check_votes{cluster="shop",check="space",vote=~"silent|unheard"}) >= sum by(component,check)(panopticon:check_votes{cluster="shop",check="space"})
-        or panopticon:check_votes{cluster="shop",check="space",vote="several"} > 0)
-       or group by(component,check)(panopticon:check_votes{cluster="shop",check="space",vote="unheard"}))
-      and on(component,check) (last_over_time(panopticon:check_votes{cluster="shop",check="space",vote="unheard"}[1ms]) and on() last_over_time(panopticon:untrusted{cluster="shop",reason="none"}[1ms]))) >= scalar(3 * (max(panopticon_numbers:last_data{cluster="shop"}) < bool time() - 86400) or vector(0))
+     max by(component,check)(((0 * group by(component,check)(sum by(component,check)(panopticon:check_votes{cluster="shop",check="space",vote!="0"}) == 0)
+        or 3 * group by(component,check)(panopticon:check_votes{cluster="shop",check="space",vote="3"} > 0)
+        or 2 * group by(component,check)(2 * sum by(component,check)(panopticon:check_votes{cluster="shop",check="space",vote=~"silent|unheard"}) >= sum by(component,check)(panopticon:check_votes{cluster="shop",check="space"})
+         or panopticon:check_votes{cluster="shop",check="space",vote="several"} > 0)
+        or group by(component,check)(panopticon:check_votes{cluster="shop",check="space",vote="unheard"}))
+       and on(component,check) (last_over_time(panopticon:check_votes{cluster="shop",check="space",vote="unheard"}[1ms]) and on() last_over_time(panopticon:untrusted{cluster="shop",reason="none"}[1ms]))) >= scalar(3 * (max(panopticon_numbers:last_data{cluster="shop"}) < bool time() - 86400) or vector(0))
+      or label_replace(last_over_time(panopticon_numbers:kept{cluster="shop"}[1ms]) % 4, "part","1","",""))
      or label_replace(label_replace(vector(2), "check","space","",""), "component","db","","")
   # Hold times: a worse rating counts when it has lasted for 'for' (min_over_time), and a better one after
   # 'recover-for' (max_over_time). In the first 'for' after a start with an empty store (nothing at 'offset'),

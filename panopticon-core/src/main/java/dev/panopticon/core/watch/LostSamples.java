@@ -98,7 +98,9 @@ record LostSamples(CheckStatus raw, CheckSamples samples) {
     };
   }
 
-  /** A counter begins anew after a restart, but only a request can show that requests succeed. */
+  /**
+   * A counter starts from zero after a restart, but only a request can show that requests succeed.
+   */
   private boolean countsNoRequests(SampleOrigin origin) {
     return raw.check().requests().isPresent() && samples.isRecentlyMissing(origin);
   }

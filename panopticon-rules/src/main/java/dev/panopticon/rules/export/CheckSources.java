@@ -27,12 +27,17 @@ import java.util.stream.Stream;
  *
  * @param count one sample with that number
  * @param targets the selectors of the {@code up} of its targets
- * @param range the longest range of its queries, for which a fault outlasts its samples
+ * @param untargeted its selectors if it names no job, so that only their series show its targets
+ * @param range the time for which a gap in its samples affects the results of its queries
  */
-record CheckSources(Promql count, List<Promql> targets, Duration range) {
+record CheckSources(Promql count, List<Promql> targets, List<Promql> untargeted, Duration range) {
+  /** The longest time for which a range or an offset is taken to be affected by a gap. */
+  static final Duration MAX_REFILL = Duration.ofMinutes(15);
 
   /** Finds the sources of the checks of a cluster. */
   static final class Finder {
+    private static final int MAX_MISSING = 999;
+
     private final Ruler ruler;
 
     /** The checks of a workload read kube-state-metrics without naming its job, as others do. */
@@ -55,12 +60,24 @@ record CheckSources(Promql count, List<Promql> targets, Duration range) {
           || check.combination() instanceof Combination.Exactly) {
         return Optional.empty();
       }
-      List<Promql> targets = targets(component, CheckSelector.of(ruler, check));
+      List<CheckSelector> read = CheckSelector.of(ruler, check);
+      List<Promql> targets = targets(component, read);
+      List<Promql> untargeted =
+          targets.isEmpty()
+              ? read.stream().map(one -> ruler.scraped(one.text(), "")).toList()
+              : List.of();
       List<Promql> counts = new ArrayList<>();
+      // An instance that is down fails no requests, so any other can show their recovery.
+      boolean isOneEnough = check.requests().isPresent();
       if (!targets.isEmpty()) {
-        // An instance that is down fails no requests, so any other can show their recovery.
-        String aggregation = check.requests().isPresent() ? "group" : "count";
-        counts.add(call(aggregation, Promql.union(targets).apply("==", 1)));
+        counts.add(call(isOneEnough ? "group" : "count", Promql.union(targets).apply("==", 1)));
+      } else if (!untargeted.isEmpty()) {
+        Promql down = ruler.series(Series.DOWN_TARGETS, component).select();
+        Promql lost =
+            isOneEnough
+                ? call("group", down).unless(on(), Promql.union(untargeted))
+                : call("count", down);
+        counts.add(remaining(lost));
       }
       for (CheckSelector metric : lasting(check)) {
         Promql series = ruler.scraped(metric.text(), "");
@@ -71,17 +88,38 @@ record CheckSources(Promql count, List<Promql> targets, Duration range) {
                 ? call("count", Promql.union(targets).and(on("instance"), series)).or(any)
                 : any);
       }
-      unmeasuredVoters(check).ifPresent(counts::add);
-      Duration range =
-          check.queries().stream()
-              .map(query -> QueryFacts.of(query.text()))
-              .flatMap(facts -> facts.ranges().stream())
-              .max(Comparator.naturalOrder())
-              .orElse(Duration.ZERO);
-      return counts.stream()
-          .map(count -> count.or(vector(0)))
-          .reduce((sum, next) -> sum.apply("+", next))
-          .map(sum -> new CheckSources(sum, targets, range));
+      Optional<Promql> reporting =
+          counts.stream()
+              .map(count -> count.or(vector(0)))
+              .reduce((sum, next) -> sum.apply("+", next));
+      // A target that is down also takes the list of voters away, so it must outweigh them all.
+      return unmeasuredVoters(check)
+          .map(Finder::remaining)
+          .map(
+              voters ->
+                  reporting
+                      .map(sum -> sum.times(MAX_MISSING + 1).apply("+", voters))
+                      .orElse(voters))
+          .or(() -> reporting)
+          .map(sum -> new CheckSources(sum, targets, untargeted, range(check)));
+    }
+
+    /** Turns a count of missing things into a number that falls with each, but is not negative. */
+    private static Promql remaining(Promql missing) {
+      Promql limit = Promql.number(MAX_MISSING);
+      return limit.apply("-", call("clamp_max", missing.or(vector(0)), limit));
+    }
+
+    private static Duration range(Check check) {
+      return check.queries().stream()
+          .map(query -> QueryFacts.of(query.text()))
+          .flatMap(
+              facts ->
+                  facts.longest().compareTo(MAX_REFILL) <= 0
+                      ? Stream.of(facts.longest())
+                      : facts.ranges().stream())
+          .max(Comparator.naturalOrder())
+          .orElse(Duration.ZERO);
     }
 
     /** A component's own selectors come first, because several components can share one job. */
@@ -113,7 +151,7 @@ record CheckSources(Promql count, List<Promql> targets, Duration range) {
           .toList();
     }
 
-    /** Returns minus the number of the voters that {@code listed-by} has, but the check lacks. */
+    /** Returns the number of the voters that {@code listed-by} has, but the check lacks. */
     private Optional<Promql> unmeasuredVoters(Check check) {
       List<String> by = check.voters().by();
       if (check.listedBy().isEmpty()
@@ -126,7 +164,7 @@ record CheckSources(Promql count, List<Promql> targets, Duration range) {
         Promql measured = Promql.union(input.alternatives().stream().map(this::scraped).toList());
         lacking.add(listed.unless(on(by), measured));
       }
-      return Optional.of(call("count", Promql.union(lacking)).times(-1));
+      return Optional.of(call("count", Promql.union(lacking)));
     }
 
     private Promql scraped(Query query) {

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -29,13 +30,12 @@ record KeptFaults(CheckBatch batch, List<ExportedCheck> checks) {
       4 * the earlier number of sources + the rating.\
       """;
 
+  private static final List<String> TARGET = List.of(CheckSelector.JOB, "instance");
+
   /**
    * One series holds both the earlier number of sources and the rating, which is less than this.
    */
   private static final int RATINGS = Rating.values().length;
-
-  /** The longest time for which a range is taken to be too low after a gap. */
-  private static final Duration MAX_REFILL = Duration.ofMinutes(15);
 
   /**
    * The time that a scrape and an evaluation may add to a range until a gap has passed through it.
@@ -54,10 +54,12 @@ record KeptFaults(CheckBatch batch, List<ExportedCheck> checks) {
       return List.of();
     }
     Promql sources = CheckBatch.constants(checks, one -> one.sources().orElseThrow().count());
-    return List.of(
-        batch.rule(Series.TARGETS, targets()),
-        batch.rule(Series.SOURCES, sources),
-        batch.rule(Series.KEPT, kept()).withComment(batch.ruler().isInOrder() ? LEGEND : ""));
+    List<RecordingRule> rules = new ArrayList<>();
+    rules.add(batch.rule(Series.TARGETS, targets()));
+    downTargets().ifPresent(down -> rules.add(batch.rule(Series.DOWN_TARGETS, down)));
+    rules.add(batch.rule(Series.SOURCES, sources));
+    rules.add(batch.rule(Series.KEPT, kept()).withComment(batch.ruler().isInOrder() ? LEGEND : ""));
+    return rules;
   }
 
   /** Raises the ratings of checks to those that they keep. */
@@ -88,6 +90,36 @@ record KeptFaults(CheckBatch batch, List<ExportedCheck> checks) {
     return union(counts);
   }
 
+  /**
+   * Returns the targets that reported series for a check without a job, and have been down since.
+   * The rule reads its own last result, because the series are soon out of reach.
+   */
+  private Optional<Promql> downTargets() {
+    List<Promql> down = new ArrayList<>();
+    Ruler ruler = batch.ruler();
+    CheckBatch.byComponent(checks)
+        .forEach(
+            (component, own) ->
+                own.stream()
+                    .flatMap(one -> one.sources().orElseThrow().untargeted().stream())
+                    .distinct()
+                    .map(series -> series.offset(step().plus(MARGIN)))
+                    .reduce(Promql::or)
+                    .map(
+                        had ->
+                            had.or(
+                                ruler
+                                    .series(Series.DOWN_TARGETS)
+                                    .with(COMPONENT, component)
+                                    .select()))
+                    .map(
+                        had ->
+                            ruler.scraped(CheckSelector.UP, "").apply("==", 0).and(on(TARGET), had))
+                    .ifPresent(
+                        all -> down.add(all.by("group", TARGET).withLabel(COMPONENT, component))));
+    return down.stream().reduce(Promql::or);
+  }
+
   private Promql kept() {
     List<Promql> before = new ArrayList<>();
     List<Promql> now = new ArrayList<>();
@@ -99,7 +131,8 @@ record KeptFaults(CheckBatch batch, List<ExportedCheck> checks) {
               before.add(
                   overTime("max_over_time", sources, fading)
                       .unless(on(COMPONENT), withOtherTargets(fading)));
-              Duration refill = Collections.min(List.of(range, MAX_REFILL)).plus(MARGIN);
+              Duration refill =
+                  Collections.min(List.of(range, CheckSources.MAX_REFILL)).plus(MARGIN);
               now.add(
                   range.isZero() ? sources.select() : overTime("min_over_time", sources, refill));
             });

@@ -1,7 +1,9 @@
 package dev.panopticon.rules.export;
 
 import dev.panopticon.core.internal.promql.Precedence;
+import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.sample.SampleText;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -178,6 +180,11 @@ sealed interface Promql {
 
   default Promql apply(String operator, double right) {
     return apply(operator, number(right));
+  }
+
+  /** Returns this selector at an earlier time. */
+  default Promql offset(Duration earlier) {
+    return atom(PromqlPrinter.oneLine(this) + " offset " + Durations.printSeconds(earlier));
   }
 
   default Promql times(double factor) {

@@ -33,6 +33,7 @@ record Series(String metric, List<LabelMatcher> labels, List<LabelMatcher> exclu
   // Intermediate series, which only other rules read.
   static final String LAST_DATA = "panopticon_numbers:last_data";
   static final String TARGETS = "panopticon_numbers:targets";
+  static final String DOWN_TARGETS = "panopticon_numbers:down_targets";
   static final String SOURCES = "panopticon_numbers:sources";
   static final String KEPT = "panopticon_numbers:kept";
 
@@ -81,7 +82,7 @@ record Series(String metric, List<LabelMatcher> labels, List<LabelMatcher> exclu
   }
 
   Promql offset(Duration earlier) {
-    return Promql.atom(selector() + " offset " + Durations.printSeconds(earlier));
+    return select().offset(earlier);
   }
 
   String selector() {

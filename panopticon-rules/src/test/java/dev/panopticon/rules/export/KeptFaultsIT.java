@@ -49,20 +49,54 @@ class KeptFaultsIT {
       not-in-effect   |      | 1 1 1 0x20      | 0 0 1 stale             | 1x20       | 0x20      | ...uuuuuuuuuuuuu
       """;
 
+  /** Only its series show which targets this component has. */
+  private static final String WITHOUT_JOB =
+      """
+      panopticon: 1
+      component: %1$s
+      needs: { exporter: any, transient: [%2$s] }
+      checks:
+        full: { query: 'full{site="%1$s"}', voters: any, healthy: value == 0, combine: worst, for: 15s }
+      """;
+
+  /** The columns are those of {@link #CASES}. */
+  private static final String CASES_WITHOUT_JOB =
+      """
+      scrape-fails  | full | 1x6 0x20      | 1x6 stale          | 1x20     | 0x20      | cccccccccccccccc
+      back-and-well | full | 1x6 0x2 1x20  | 1x6 stale _x2 0x20 | 1x20     | 0x20      | cccccccccc......
+      may-end       | full | 1x20          | 1x6 stale          | 1x20     | 0x20      | ccccccc.........
+      down-removed  | full | 1x6 0x2 stale | 1x6 stale          | 1x20     | 0x20      | cccccccccc......
+      other-is-down | full | 1x20          | 1x6 0x20           | 1x6 0x20 | _         | ccccccc.........
+      """;
+
   @ParameterizedTest
   @CsvSource({"STABLE, PROMETHEUS", "CURRENT, PROMETHEUS", "CURRENT, MIMIR"})
   void alert_ofACheckThatLosesItsSamples_endsOnlyWithEvidence(
       Generation generation, Engine engine, @TempDir Path folder) throws Exception {
+    assertAlerts(COMPONENT, CASES, generation, engine, folder);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"CURRENT, PROMETHEUS", "CURRENT, MIMIR"})
+  void alert_ofACheckThatNamesNoJob_staysWhileItsOwnTargetIsDown(
+      Generation generation, Engine engine, @TempDir Path folder) throws Exception {
+    assertAlerts(WITHOUT_JOB, CASES_WITHOUT_JOB, generation, engine, folder);
+  }
+
+  private static void assertAlerts(
+      String component, String cases, Generation generation, Engine engine, Path folder)
+      throws Exception {
     StringBuilder cluster = new StringBuilder("panopticon: 1\ncluster: shop\ninclude:\n");
     Map<String, String> input = new HashMap<>();
     Map<String, String> expected = new TreeMap<>();
-    for (String line : CASES.lines().toList()) {
+    for (String line : cases.lines().toList()) {
       String[] cells = line.split("\\s*\\|\\s*", -1);
       Files.writeString(
-          folder.resolve(cells[0] + ".yaml"), COMPONENT.formatted(cells[0], cells[1]));
+          folder.resolve(cells[0] + ".yaml"), component.formatted(cells[0], cells[1]));
       cluster.append("  - %s.yaml\n".formatted(cells[0]));
       for (int target = 0; target < 2; target++) {
-        String labels = "{job=\"%s\",instance=\"n%d\"}".formatted(cells[0], target);
+        String labels =
+            "{job=\"%1$s\",site=\"%1$s\",instance=\"n%2$d\"}".formatted(cells[0], target);
         input.put("up" + labels, cells[2 + 2 * target]);
         input.put("full" + labels, cells[3 + 2 * target]);
       }

@@ -27,9 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -122,7 +120,7 @@ class ExportedLossesTest {
   }
 
   @Test
-  void failingCheck_losesItsMeasurement_keepsItsRating() throws IOException {
+  void failingCheck_losesItsMeasurement_keepsItsRating() {
     List<String> ended = new ArrayList<>();
     int tried = 0;
     for (Map.Entry<String, Case> entry : FAILING.entrySet()) {
@@ -144,15 +142,8 @@ class ExportedLossesTest {
       }
     }
 
+    assertThat(ended).isEmpty();
     assertThat(tried).isGreaterThan(50);
-    assertThat(ended).containsExactlyInAnyOrderElementsOf(misses());
-  }
-
-  /** Returns the known defects among the checks of this run. The list may only get shorter. */
-  private static List<String> misses() throws IOException {
-    return Files.readAllLines(Path.of("src/test/resources/export/lost-measurements.txt")).stream()
-        .filter(line -> FAILING.keySet().stream().anyMatch(name -> line.startsWith(name + ":")))
-        .toList();
   }
 
   @Test
@@ -189,36 +180,11 @@ class ExportedLossesTest {
 
   private static List<Loss> losses(Case one) {
     Check check = one.status().check();
-    Set<String> metrics = new HashSet<>();
     Set<String> lasting = new HashSet<>();
-    check.queries().forEach(query -> metrics.addAll(QueryFacts.of(query.text()).metrics()));
     check.question().inputs().stream()
         .filter(input -> check.lastingQueries().contains(input.name()))
         .flatMap(input -> input.alternatives().stream())
         .forEach(query -> lasting.addAll(QueryFacts.of(query.text()).metrics()));
-    metrics.remove("up");
-    Set<String> jobs = new HashSet<>();
-    Set<String> present = new TreeSet<>();
-    for (Labels series : one.site().labels()) {
-      if (metrics.contains(series.metric())) {
-        jobs.add(series.value("job"));
-        present.add(series.metric());
-      }
-    }
-    Predicate<Labels> ofTargets = series -> jobs.contains(series.value("job"));
-    List<Loss> losses = new ArrayList<>();
-    if (one.site().labels().stream().filter(ofTargets).anyMatch(up -> up.metric().equals("up"))) {
-      losses.add(new Loss("the scrapes fail", ofTargets, RunningSite.LONGEST));
-      losses.add(new Loss("the scrapes fail for a while", ofTargets, Duration.ofMinutes(3)));
-    }
-    present.retainAll(lasting);
-    for (String metric : present) {
-      losses.add(
-          new Loss(
-              metric + " is dropped",
-              series -> series.metric().equals(metric),
-              RunningSite.LONGEST));
-    }
-    return losses;
+    return one.site().losses(check, lasting::contains);
   }
 }

@@ -13,7 +13,6 @@ import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.rating.Rating;
-import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.StatusTracker;
@@ -31,9 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -223,33 +220,7 @@ class LostMeasurementTest {
   }
 
   private static List<Loss> losses(Case one) {
-    Set<String> metrics = new TreeSet<>();
-    one.check().queries().forEach(query -> metrics.addAll(QueryFacts.of(query.text()).metrics()));
-    metrics.remove("up");
-    Set<String> jobs = new HashSet<>();
-    Set<String> present = new TreeSet<>();
-    for (Labels series : one.site().labels()) {
-      if (metrics.contains(series.metric())) {
-        jobs.add(series.value("job"));
-        present.add(series.metric());
-      }
-    }
-    Predicate<Labels> ofTargets = series -> jobs.contains(series.value("job"));
-    List<Loss> losses = new ArrayList<>();
-    if (one.site().labels().stream().filter(ofTargets).anyMatch(up -> up.metric().equals("up"))) {
-      losses.add(new Loss("the scrapes fail", ofTargets, RunningSite.LONGEST));
-      losses.add(new Loss("the scrapes fail for a while", ofTargets, Duration.ofMinutes(3)));
-    }
-    present.stream()
-        .filter(metric -> !mayEnd(metric, one.check()))
-        .map(
-            metric ->
-                new Loss(
-                    metric + " is dropped",
-                    series -> series.metric().equals(metric),
-                    RunningSite.LONGEST))
-        .forEach(losses::add);
-    return losses;
+    return one.site().losses(one.check(), metric -> !mayEnd(metric, one.check()));
   }
 
   /**

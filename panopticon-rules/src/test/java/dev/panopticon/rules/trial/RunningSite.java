@@ -74,6 +74,31 @@ record RunningSite(RuleTest test, Cluster cluster, Snapshot last) {
         .toList();
   }
 
+  /** Returns the ways in which a check can lose its samples, if these metrics may be dropped. */
+  List<Loss> losses(Check check, Predicate<String> mayBeDropped) {
+    Set<String> metrics = new TreeSet<>();
+    check.queries().forEach(query -> metrics.addAll(QueryFacts.of(query.text()).metrics()));
+    metrics.remove("up");
+    Set<String> jobs = new TreeSet<>();
+    Set<String> present = new TreeSet<>();
+    for (Labels series : labels()) {
+      if (metrics.contains(series.metric())) {
+        jobs.add(series.value("job"));
+        present.add(series.metric());
+      }
+    }
+    Predicate<Labels> ofTargets = series -> jobs.contains(series.value("job"));
+    List<Loss> losses = new ArrayList<>();
+    if (labels().stream().filter(ofTargets).anyMatch(RunningSite::isUp)) {
+      losses.add(new Loss("the scrapes fail", ofTargets, LONGEST));
+      losses.add(new Loss("the scrapes fail for a while", ofTargets, Duration.ofMinutes(3)));
+    }
+    for (String metric : present.stream().filter(mayBeDropped).toList()) {
+      losses.add(new Loss(metric + " is dropped", one -> one.metric().equals(metric), LONGEST));
+    }
+    return losses;
+  }
+
   Collection<Labels> labels() {
     return test.hasSeries()
         ? written().labels()

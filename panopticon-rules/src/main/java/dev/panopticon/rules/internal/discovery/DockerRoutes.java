@@ -235,7 +235,7 @@ final class DockerRoutes {
         .toList();
   }
 
-  /** Returns what follows from all backends and addresses. */
+  /** Returns the links that follow from all backends and addresses. */
   DockerLinks links() {
     Map<String, Set<String>> stacks = new TreeMap<>();
     rules.written().keySet().forEach(id -> stacks.put(id, stacksOf(id)));
