@@ -42,6 +42,7 @@ checks:
       unless on (instance) container_last_seen{job="${container_job}",name!=""} > time() - 90
       unless on (instance) (container_last_seen{job="${container_job}",id=~".+[.]service"} > time() - 90
       unless on (instance) container_last_seen{job="${container_job}",name="",id=~".*[0-9a-f]{64}.*"} > time() - 90)
+    exporter: connection
     by: host
     voters: 0
     healthy: value == 0

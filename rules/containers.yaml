@@ -29,10 +29,14 @@ roles:
   host: { description: the machines that they run on, optional: true }
 depends-on:
   host: warn
-init: { kind: platform }
+init:
+  kind: platform
+  when: count(container_health_state == 0) unless count(container_health_state == -1)
+  disable: health
+  reason: this cAdvisor reports 0 for containers without a health check; delete this line from version 0.55 on
 needs:
   exporter: cAdvisor
-  versions: 0.30 to 0.60; health checks from 0.55 on (with 0.54, switch `health` off)
+  versions: 0.30 to 0.60; health checks from 0.55 on
   transient: [container_health_state, container_memory_working_set_bytes]
 jobs: ${container_job}
 # cAdvisor gives its samples a timestamp, so Prometheus shows a container for 5 minutes after its end. Of two with one

@@ -1,6 +1,7 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.Check.ExporterSignal;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.VoterStatus;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -55,6 +57,7 @@ record FailedScrapes(
             proof ->
                 "cannot see %s: it does not answer scrapes, but %s"
                     .formatted(Blindness.name(component), proof))
+        .or(() -> blindAgents(component))
         .map(
             reason ->
                 own.stream()
@@ -162,6 +165,29 @@ record FailedScrapes(
   }
 
   /**
+   * Agents that answer, but cannot read what they watch, need no witness. If one of them can, the
+   * missing samples may be of its machine.
+   */
+  private Optional<String> blindAgents(Component component) {
+    Set<String> blind = blind(component);
+    return !blind.isEmpty() && down(component).isEmpty() && blind.containsAll(answering(component))
+        ? Optional.of(
+            "cannot see %s: the exporter on %s reports none"
+                .formatted(Blindness.name(component), String.join(", ", blind)))
+        : Optional.empty();
+  }
+
+  private Set<String> blind(Component component) {
+    return checksOf(component).stream()
+        .filter(one -> one.check().exporter().equals(Optional.of(ExporterSignal.CONNECTION)))
+        .filter(one -> isAgent(component))
+        .flatMap(one -> one.voters().stream())
+        .filter(VoterStatus::provesFault)
+        .map(nodes.get()::of)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /**
    * Any target that answers on a machine shows that it is not lost. An exporter that cannot reach
    * its system does not, because it may run elsewhere.
    */
@@ -215,7 +241,9 @@ record FailedScrapes(
     }
     List<String> failing =
         check.voters().stream().filter(VoterStatus::provesFault).map(nodes.get()::of).toList();
-    return !failing.isEmpty() && down(component).containsAll(failing);
+    Set<String> unseen = new HashSet<>(down(component));
+    unseen.addAll(blind(component));
+    return !failing.isEmpty() && check.check().exporter().isEmpty() && unseen.containsAll(failing);
   }
 
   /** Returns whether failed scrapes alone would make a check fail as it does. */

@@ -10,11 +10,13 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The pack {@code containers-trends.yaml} on the series of each exporter, in a real Prometheus. */
+/** The packs that count containers, on the series of each exporter, in a real Prometheus. */
 class CountedContainersIT {
   private static final String RULES =
       """
@@ -22,15 +24,16 @@ class CountedContainersIT {
       cluster: site
       components:
         containers:
-          extends: classpath:containers-trends.yaml
-          with: { container_job: %s }
+          extends: [classpath:containers.yaml, classpath:containers-trends.yaml]
+          with: { container_job: %s, containers: 3 }
+          checks: { health: { enabled: false } }
       """;
 
   @TempDir private Path folder;
 
   @ParameterizedTest
   @MethodSource("dev.panopticon.samples.cli.month.DockerExcusesIT#engines")
-  void crashLoop_isCritical_andBlindnessIsAWarning(String engine) throws Exception {
+  void crashLoop_isCritical_andBlindnessIsUnknown(String engine) throws Exception {
     TestSize.skipUnlessFullOr(engine, "compose ALLOY");
     DockerSite site = new DockerSite(engine);
     Service web = site.add("shop", "web", "app:1");
@@ -61,6 +64,30 @@ class CountedContainersIT {
     assertThat(ratings.subList(7, 10)).as("crashes in %s", ratings).containsOnly(Rating.CRITICAL);
     assertThat(ratings.subList(15, 18)).as("a repair in %s", ratings).containsOnly(Rating.HEALTHY);
     assertThat(ratings.subList(18, 21)).as("%s", ratings).doesNotContain(Rating.CRITICAL);
-    assertThat(ratings.subList(21, 27)).as("blind in %s", ratings).containsOnly(Rating.WARNING);
+    assertThat(ratings.subList(23, 27)).as("blind in %s", ratings).containsOnly(Rating.UNKNOWN);
+  }
+
+  @Test
+  void containersThatStop_besideABlindMachine_areCritical() throws Exception {
+    DockerSite site = new DockerSite("compose V0_55");
+    List<Service> services =
+        Stream.of("web", "worker", "db").map(name -> site.add("shop", name, "app:1")).toList();
+    site.addMachine("second:8080").sight = Sight.ROOT_ONLY;
+    site.run(7);
+    Instant first = site.scrapes.now();
+    services.get(0).runs = false;
+    services.get(1).runs = false;
+    site.run(12);
+
+    List<Rating> ratings = new ArrayList<>();
+    try (SiteServer server = new SiteServer(site.scrapes, folder)) {
+      server.replay(
+          RULES.formatted("cadvisor"),
+          first,
+          site.scrapes.now().minus(Scrapes.INTERVAL),
+          round -> ratings.add(round.status().rating()));
+    }
+
+    assertThat(ratings.subList(5, 12)).as("%s", ratings).containsOnly(Rating.CRITICAL);
   }
 }
