@@ -200,10 +200,14 @@ checks:
     unit: Services
     runbook: "First: `kubectl -n ${workload_namespace} describe services`, and compare the selector of the one without endpoints with the labels of the pods."
     queries:
+      # The pods of another controller, such as an Argo Rollout, are found by their names.
       ready: >-
         max by (namespace, workload) (
         label_replace(kube_deployment_status_replicas_available{deployment=~"${workloads}",namespace="${workload_namespace}"}, "workload", "$1", "deployment", "(.+)")
         or label_replace(kube_statefulset_status_replicas_ready{statefulset=~"${workloads}",namespace="${workload_namespace}"}, "workload", "$1", "statefulset", "(.+)"))
+        or max by (namespace, workload) (label_replace(
+        kube_pod_status_ready{pod=~"(${workloads})-([a-z0-9]{6,10}-[a-z0-9]{5}|[0-9]+)",namespace="${workload_namespace}",condition="true"},
+        "workload", "$1", "pod", "(.+?)-([a-z0-9]{6,10}-[a-z0-9]{5}|[0-9]+)"))
       # Services that had pods of a workload within the last hour, and still exist without any endpoint. The three parts read
       # EndpointSlices, Endpoints, and the counts of an old kube-state-metrics, which only have the name of the Service.
       # Left out are Services for metrics, a release or a role, which can rightly be empty.

@@ -42,3 +42,14 @@ tests:
       kube_pod_status_ready: 0x35 1x4
       'kube_pod_container_status_waiting_reason{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="web-7d9f8b6c5d-x2x4b",uid="u1",container="app",reason="CrashLoopBackOff"}': 1x35 stale
     expect: { web/crash-loops: warning }
+  its Service loses the endpoints:
+    series:
+      'kube_endpointslice_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="front-b7x2k"}': 1x40
+      'kube_endpointslice_endpoints{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="front-b7x2k",targetref_name="web-7d9f8b6c5d-x2x4b"}': 1x30 stale
+    expect: { web/endpoints: critical, cart/endpoints: healthy }
+  the endpoints go because no pod is ready:
+    series:
+      'kube_endpointslice_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="front-b7x2k"}': 1x40
+      'kube_endpointslice_endpoints{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="front-b7x2k",targetref_name="web-7d9f8b6c5d-x2x4b"}': 1x30 stale
+      kube_pod_status_ready: 1x30 0x9
+    expect: { web/endpoints: healthy }
