@@ -1,11 +1,18 @@
 package dev.panopticon.samples.cli.replay;
 
+import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.internal.lazy.Memoized;
+import dev.panopticon.core.sample.Labels;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The incidents of a replay, compared with the team's own alerts.
@@ -26,10 +33,19 @@ record Comparison(List<Theirs> alerts, List<Ours> incidents, Optional<String> fa
     ALWAYS_FIRING
   }
 
-  /** One of the team's alerts. */
-  record Theirs(TeamAlert alert, Outcome outcome) {
+  /**
+   * One of the team's alerts.
+   *
+   * @param openPages the causes of the pages that were open while it fired
+   */
+  record Theirs(
+      TeamAlert alert, Optional<AlertSubject> subject, Outcome outcome, List<String> openPages) {
     boolean isMissed() {
       return alert.isCritical() && outcome != Outcome.COVERED && outcome != Outcome.UNKNOWN_SUBJECT;
+    }
+
+    private boolean isCoveredBy(ReplayedIncident incident) {
+      return subject.filter(one -> incident.covers(alert, one)).isPresent();
     }
   }
 
@@ -47,33 +63,49 @@ record Comparison(List<Theirs> alerts, List<Ours> incidents, Optional<String> fa
 
   /** Compares a period, given its first and last step. */
   static Comparison of(
-      List<ReplayedIncident> incidents, TeamAlerts team, Instant first, Instant last) {
+      List<ReplayedIncident> incidents,
+      TeamAlerts team,
+      Collection<Component> components,
+      Instant first,
+      Instant last) {
+    Supplier<AlertSubjects> subjects = new Memoized<>(() -> new AlertSubjects(components));
+    Map<Labels, Optional<AlertSubject>> found = new HashMap<>();
     List<Theirs> theirs = new ArrayList<>();
     for (TeamAlert alert : team.alerts()) {
+      Optional<AlertSubject> subject = found.computeIfAbsent(alert.labels(), subjects.get()::of);
+      List<ReplayedIncident> open = incidents.stream().filter(one -> one.overlaps(alert)).toList();
       boolean isConstant = !alert.from().isAfter(first) && !alert.to().isBefore(last);
       theirs.add(
           new Theirs(
               alert,
+              subject,
               isConstant && !alert.isCritical()
                   ? Outcome.ALWAYS_FIRING
-                  : outcome(alert, incidents)));
+                  : outcome(alert, subject, open),
+              open.stream()
+                  .filter(one -> one.pagedAt().isPresent())
+                  .map(ReplayedIncident::cause)
+                  .distinct()
+                  .toList()));
     }
     boolean isKnown = team.failure().isEmpty() && !theirs.isEmpty();
     List<Ours> ours = new ArrayList<>();
     for (ReplayedIncident incident : incidents) {
       // A standing warning says nothing about an incident that begins later.
-      List<TeamAlert> concurrent =
+      List<Theirs> concurrent =
           theirs.stream()
               .filter(
                   one -> one.outcome() != Outcome.ALWAYS_FIRING || !incident.from().isAfter(first))
-              .map(Theirs::alert)
-              .filter(incident::overlaps)
+              .filter(one -> incident.overlaps(one.alert()))
               .toList();
-      List<TeamAlert> covered = concurrent.stream().filter(incident::covers).toList();
+      List<TeamAlert> covered =
+          concurrent.stream().filter(one -> one.isCoveredBy(incident)).map(Theirs::alert).toList();
       boolean isOnlyOurs =
           isKnown
               && covered.isEmpty()
-              && concurrent.stream().allMatch(alert -> alert.subject().isPresent());
+              && concurrent.stream()
+                  .allMatch(
+                      one -> one.subject().isPresent() && one.outcome() != Outcome.UNKNOWN_SUBJECT);
       ours.add(
           new Ours(
               incident,
@@ -84,24 +116,24 @@ record Comparison(List<Theirs> alerts, List<Ours> incidents, Optional<String> fa
     return new Comparison(theirs, ours, team.failure());
   }
 
-  private static Outcome outcome(TeamAlert alert, List<ReplayedIncident> incidents) {
-    if (alert.subject().isEmpty()) {
-      // If we raised nothing at all, we missed it whatever it is about.
-      return incidents.stream()
-              .anyMatch(
-                  one -> one.overlaps(alert) && (one.pagedAt().isPresent() || !alert.isCritical()))
-          ? Outcome.UNKNOWN_SUBJECT
-          : Outcome.NOT_RAISED;
-    }
-    List<ReplayedIncident> covering = incidents.stream().filter(one -> one.covers(alert)).toList();
+  private static Outcome outcome(
+      TeamAlert alert, Optional<AlertSubject> subject, List<ReplayedIncident> open) {
+    List<ReplayedIncident> covering =
+        subject.stream()
+            .flatMap(about -> open.stream().filter(one -> one.covers(alert, about)))
+            .toList();
     if (covering.isEmpty()) {
-      return Outcome.NOT_RAISED;
+      // If we raised nothing at all, we missed it whatever it is about.
+      boolean mayBeCovered =
+          subject.filter(AlertSubject::isCertain).isEmpty()
+              && open.stream().anyMatch(one -> one.pagedAt().isPresent() || !alert.isCritical());
+      return mayBeCovered ? Outcome.UNKNOWN_SUBJECT : Outcome.NOT_RAISED;
     }
     if (!alert.isCritical()) {
       return Outcome.COVERED;
     }
     return covering.stream()
-        .flatMap(one -> one.pagedFor(alert).stream())
+        .flatMap(one -> one.pagedFor(alert, subject.orElseThrow()).stream())
         .min(Comparator.naturalOrder())
         .map(
             at ->

@@ -31,6 +31,7 @@ final class ComparisonJson {
     json.writeStringProperty(
         "outcome", theirs.outcome().name().toLowerCase(Locale.ROOT).replace('_', '-'));
     json.writeBooleanProperty("isMissed", theirs.isMissed());
+    JsonText.texts(json, "openPages", theirs.openPages());
   }
 
   private void ours(Comparison.Ours ours) {

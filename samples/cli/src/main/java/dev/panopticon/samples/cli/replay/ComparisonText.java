@@ -34,14 +34,15 @@ final class ComparisonText {
         .ifPresent(
             cause ->
                 text.lines.add(
-                    "Your own alerts could not all be read from ALERTS (%s), so it is unknown how many Panopticon would have missed."
+                    "Your own alerts could not all be read (%s), so it is unknown how many Panopticon would have missed."
                         .formatted(cause)));
     if (!comparison.alerts().isEmpty()) {
       text.missed();
       text.incidents();
       text.others();
     } else if (comparison.failure().isEmpty()) {
-      text.lines.add("ALERTS has none of your own alerts in this period, so nothing was compared.");
+      text.lines.add(
+          "ALERTS and GRAFANA_ALERTS have none of your own alerts in this period, so nothing was compared.");
     }
     return text.lines.stream().map(line -> Text.visible(line) + "\n").collect(Collectors.joining());
   }
@@ -122,17 +123,20 @@ final class ComparisonText {
     Theirs first = alerts.get(0);
     List<String> subjects =
         alerts.stream()
-            .flatMap(one -> one.alert().subject().stream())
-            .map(AlertSubject::value)
+            .flatMap(one -> one.subject().filter(AlertSubject::isCertain).stream())
+            .map(AlertSubject::name)
             .distinct()
             .toList();
+    List<String> open =
+        alerts.stream().flatMap(one -> one.openPages().stream()).distinct().toList();
+    String pages = "pages were open for " + Text.list(open, MAX_NAMES);
     String reason =
         switch (first.outcome()) {
           case ONLY_WARNED -> "only a warning";
           case PAGED_LATE ->
               "paged more than " + Durations.print(Comparison.MAX_PAGE_DELAY) + " later";
-          case UNKNOWN_SUBJECT -> "no label names its subject";
-          default -> subjects.isEmpty() ? "no page at that time" : "no matching incident";
+          case UNKNOWN_SUBJECT -> "no label names its subject; " + pages;
+          default -> open.isEmpty() ? "no page at that time" : "no matching incident; " + pages;
         };
     return "%s %s%s%s: %s"
         .formatted(

@@ -2,6 +2,7 @@ package dev.panopticon.samples.cli.replay;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.Round;
@@ -26,6 +27,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,8 +43,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "replay",
     description = {
-      "Rates clusters over a past period: time in each rating, incidents, transitions and pages.",
-      "Compares the incidents with your own alerts, from the series ALERTS.",
+      "Rates clusters over a past period: pages, incidents and the time in each rating.",
+      "Compares the incidents with your own alerts, from ALERTS and GRAFANA_ALERTS.",
       "Use it to try out new rules and thresholds on historical data."
     },
     sortOptions = false,
@@ -50,7 +52,8 @@ import picocli.CommandLine.Option;
         "panopticon replay RULES... [--set NAME=VALUE]... [--root DIR]%n"
             + "       (--prometheus URL | --client FILE) [--deadline TIME]%n"
             + "       [--replica-label NAME]... [--no-query-merging]%n"
-            + "       --from MOMENT [--to MOMENT] [--step TIME] [--format text|json]",
+            + "       --from MOMENT [--to MOMENT] [--step TIME] [--transitions]%n"
+            + "       [--format text|json]",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:the period was replayed, whatever the ratings",
@@ -92,6 +95,11 @@ public final class ReplayCommand implements Callable<Integer> {
       converter = DurationConverter.class,
       description = "The time between two snapshots, such as 15s or 5m. Default: 1m.")
   private Duration step = Duration.ofMinutes(1);
+
+  @Option(
+      names = "--transitions",
+      description = "Also lists each change of a rating. The JSON always has them.")
+  private boolean listsTransitions;
 
   @Option(
       names = {"--format", "-o"},
@@ -139,13 +147,26 @@ public final class ReplayCommand implements Callable<Integer> {
     for (Cluster cluster : files.clusters(prometheus)) {
       NotificationCount pager = new NotificationCount();
       List<ReplayedIncident> incidents = new ArrayList<>();
+      Map<String, Component> components = new LinkedHashMap<>();
       Consumer<Round> listener =
           pager
               .andThen(ReplayedIncident.collectInto(incidents))
+              .andThen(
+                  round ->
+                      round
+                          .status()
+                          .cluster()
+                          .components()
+                          .forEach(one -> components.put(one.id(), one)))
               .andThen(round -> latest.put(cluster.id(), round.status()));
       Timeline timeline = replay(cluster, prometheus, past, first, last, listener);
       Comparison comparison =
-          Comparison.of(incidents, alerts.within(cluster), timeline.from(), timeline.to());
+          Comparison.of(
+              incidents,
+              alerts.within(cluster),
+              components.values(),
+              timeline.from(),
+              timeline.to());
       timelines.add(new ClusterTimeline(cluster, timeline, pager.rows(), comparison));
     }
     // Reading the rules again is only needed to name the parameters.
@@ -248,11 +269,14 @@ public final class ReplayCommand implements Callable<Integer> {
                 entry ->
                     TransitionText.line(past.cluster().id(), entry.at(), entry.transition()) + "\n")
             .collect(Collectors.joining());
-    return timeline.explain()
-        + (transitions.isEmpty() ? "" : "\n" + transitions)
-        + "\n"
-        + ReplayedPager.text(past.pager(), settings, step)
-        + "\n"
-        + ComparisonText.print(past.comparison());
+    // The first line names the cluster and the period.
+    String[] shares = timeline.explain().split("\n", 2);
+    return String.join(
+            "\n\n",
+            shares[0],
+            ComparisonText.print(past.comparison()).strip(),
+            ReplayedPager.text(past.pager(), settings, step).strip(),
+            "Time in each rating:\n" + shares[1])
+        + (listsTransitions && !transitions.isEmpty() ? "\n" + transitions : "");
   }
 }

@@ -1,11 +1,13 @@
 package dev.panopticon.samples.cli.replay;
 
+import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Incident;
+import dev.panopticon.core.internal.lazy.Memoized;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Round;
 import java.time.Duration;
@@ -18,8 +20,10 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** An incident for as long as it had alerts, with what failed when. Not thread-safe. */
 final class ReplayedIncident {
@@ -34,20 +38,25 @@ final class ReplayedIncident {
 
   private record Key(Failure.Place place, Map<String, String> voter, boolean isPaging) {}
 
-  /** A failure, with the last round of each of its periods by the first. */
-  private record Sightings(FailureSubject subject, NavigableMap<Instant, Instant> periods) {
+  /**
+   * A failure, with the last round of each of its periods by the first.
+   *
+   * @param read what its check selects. That is costly, and most failures are never compared
+   */
+  private record Sightings(
+      Key key, Supplier<List<Selection>> read, NavigableMap<Instant, Instant> periods) {
     void add(Instant previous, Instant at) {
       boolean continues = !periods.isEmpty() && !periods.lastEntry().getValue().isBefore(previous);
       periods.put(continues ? periods.lastKey() : at, at);
     }
 
-    Optional<Instant> firstWith(TeamAlert alert) {
+    Optional<Instant> firstWith(TeamAlert alert, AlertSubject subject) {
       return periods.entrySet().stream()
           .filter(
               period -> alert.overlaps(period.getKey(), period.getValue().plus(MAX_ALERT_DELAY)))
           .map(Map.Entry::getKey)
           .findFirst()
-          .filter(at -> subject.matches(alert));
+          .filter(at -> subject.isConcernedBy(key.place(), read.get(), key.voter()));
     }
   }
 
@@ -84,22 +93,43 @@ final class ReplayedIncident {
       Failure.Place place = failure.place();
       ComponentStatus component = status.component(place.component()).orElse(null);
       if (component != null && failure.lasts() && failure.notice() != Failure.Notice.WAITING) {
-        component.checks().stream()
-            .filter(check -> check.check().id().equals(place.check()))
-            .flatMap(check -> failedVoters(check, place, status).stream())
-            .map(
-                voter ->
-                    failures.computeIfAbsent(
-                        new Key(place, voter, isPaging),
-                        key ->
-                            new Sightings(
-                                new FailureSubject(place, component.component(), voter),
-                                new TreeMap<>())))
-            .forEach(sightings -> sightings.add(to, status.at()));
+        for (CheckStatus check : component.checks()) {
+          if (check.check().id().equals(place.check())) {
+            failedVoters(check, place, status)
+                .forEach(
+                    voter -> note(new Key(place, voter, isPaging), List.of(check.check()), status));
+          }
+        }
+        takenDown(place.component(), status)
+            .forEach(other -> note(new Key(other, Map.of(), isPaging), List.of(), status));
       }
     }
     cause = incident.cause();
     to = status.at();
+  }
+
+  private void note(Key key, List<Check> check, ClusterStatus status) {
+    failures
+        .computeIfAbsent(
+            key,
+            first ->
+                new Sightings(
+                    key, new Memoized<>(() -> Selection.of(check.stream())), new TreeMap<>()))
+        .add(to, status.at());
+  }
+
+  /** Returns the components that a root cause makes critical, even without a fault of their own. */
+  private static Stream<Failure.Place> takenDown(String cause, ClusterStatus status) {
+    return status.rootCauses().stream()
+        .filter(one -> one.id().equals(cause))
+        .flatMap(one -> one.takesDown().stream())
+        .filter(
+            id ->
+                status
+                    .component(id)
+                    .filter(one -> one.rating() == Rating.CRITICAL && one.own() != Rating.CRITICAL)
+                    .isPresent())
+        .map(id -> new Failure.Place(id, "", "", List.of(), "", /* isWorkload= */ false));
   }
 
   private static List<Map<String, String>> failedVoters(
@@ -126,16 +156,16 @@ final class ReplayedIncident {
   }
 
   /** Returns whether it had a failure with the subject of an alert while that fired. */
-  boolean covers(TeamAlert alert) {
+  boolean covers(TeamAlert alert, AlertSubject subject) {
     return overlaps(alert)
-        && failures.values().stream().anyMatch(one -> one.firstWith(alert).isPresent());
+        && failures.values().stream().anyMatch(one -> one.firstWith(alert, subject).isPresent());
   }
 
   /** Returns since when it covered an alert and was critical. */
-  Optional<Instant> pagedFor(TeamAlert alert) {
+  Optional<Instant> pagedFor(TeamAlert alert, AlertSubject subject) {
     return failures.entrySet().stream()
         .filter(one -> one.getKey().isPaging())
-        .flatMap(one -> one.getValue().firstWith(alert).stream())
+        .flatMap(one -> one.getValue().firstWith(alert, subject).stream())
         .min(Comparator.naturalOrder());
   }
 

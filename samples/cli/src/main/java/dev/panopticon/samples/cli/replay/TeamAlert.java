@@ -4,7 +4,6 @@ import dev.panopticon.core.sample.Labels;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -32,10 +31,6 @@ record TeamAlert(Labels labels, Instant from, Instant to) {
         .filter(word -> !word.isEmpty())
         .limit(1)
         .noneMatch(word -> LOW_SEVERITIES.contains(word.toLowerCase(Locale.ROOT)));
-  }
-
-  Optional<AlertSubject> subject() {
-    return AlertSubject.of(labels);
   }
 
   boolean overlaps(Instant first, Instant last) {

@@ -20,10 +20,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The alerts of the team's own rules in a period, from the series {@code ALERTS}.
+ * The alerts of the team's own rules in a period, from the series of Prometheus and Grafana.
  *
  * @param alerts the oldest first
  * @param failure why some or all are missing
@@ -31,7 +32,7 @@ import java.util.stream.Stream;
 record TeamAlerts(List<TeamAlert> alerts, Optional<String> failure) {
   private static final int STEPS_PER_REQUEST = 240;
 
-  private static final String FIRING = "ALERTS{alertstate=\"firing\"}";
+  private static final List<String> METRICS = List.of("ALERTS", "GRAFANA_ALERTS");
 
   /** Our own alerts, and those that fire by design. */
   private static final Set<String> IGNORED =
@@ -49,8 +50,17 @@ record TeamAlerts(List<TeamAlert> alerts, Optional<String> failure) {
       SampleSource source, Instant first, Instant last, Duration step, Consumer<Instant> progress) {
     // The range finds the alerts that fired only between two steps.
     String query =
-        "max without (alertstate, prometheus_replica) (%s or max_over_time(%s[%ss]))"
-            .formatted(FIRING, FIRING, Math.max(1, step.toSeconds()));
+        METRICS.stream()
+            .map(metric -> metric + "{alertstate=\"firing\"}")
+            .map(
+                firing ->
+                    "%1$s or max_over_time(%1$s[%2$ss])"
+                        .formatted(firing, Math.max(1, step.toSeconds())))
+            .collect(
+                Collectors.joining(
+                    " or ",
+                    "max without (alertstate, grafana_alertstate, prometheus_replica) (",
+                    ")"));
     Reader reader = new Reader(Query.of(query));
     Instant from = first;
     while (!from.isAfter(last) && reader.failure.isEmpty()) {

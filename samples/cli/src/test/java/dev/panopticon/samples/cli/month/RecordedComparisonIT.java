@@ -34,6 +34,9 @@ class RecordedComparisonIT {
 
   private record Rule(String name, String severity, int forSeconds, String query) {}
 
+  /** Grafana records its alerts under another name. */
+  private static final String OF_GRAFANA = "HighErrorRate";
+
   /** We do not rate the number of an engine's stopped containers. */
   private static final List<Rule> PLAIN_RULES =
       List.of(
@@ -85,10 +88,10 @@ class RecordedComparisonIT {
 
       assertThat(ran.exitCode()).as(ran.err()).isZero();
       assertThat(ran.out())
-          .endsWith(
+          .contains(
               """
               Panopticon would have missed 3 of your 5 critical alerts:
-                2027-01-01T09:26:00Z StoppedContainers (10.30.0.16:9323), 3 times: no matching incident
+                2027-01-01T09:26:00Z StoppedContainers (10.30.0.16:9323), 3 times: no matching incident; pages were open for redis, worker, web, proxy
               Keep these rules and their routes in Alertmanager, or convert them with 'panopticon import FILE'.
               Incidents that cover alerts of yours:
                 2027-01-01T09:24:30Z redis (page): RedisDown, HighErrorRate; yours was first by 30s
@@ -130,7 +133,7 @@ class RecordedComparisonIT {
           String state =
               since.plusSeconds(rule.forSeconds()).isAfter(snapshot.at()) ? "pending" : "firing";
           alerts.gauge(
-              "ALERTS",
+              rule.name().equals(OF_GRAFANA) ? "GRAFANA_ALERTS" : "ALERTS",
               labels.with("alertstate", state).asMap().entrySet().stream()
                   .map(Object::toString)
                   .collect(Collectors.joining(",")),

@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,6 +47,31 @@ class ComparisonTest {
           voters: any
           checks:
             works: { query: 'works{%s}', healthy: value == 1, combine: worst, else: %s }
+      """;
+
+  /** Only the checks with the metric {@code works} fail. */
+  private static final String SITE =
+      """
+      panopticon: 1
+      cluster: shop
+      components:
+        blobs:
+          checks:
+            pods: { query: 'works{job="state",namespace="video",statefulset="blobs"}', by: whole-cluster, fold: min, healthy: value == 1 }
+            own: { query: 'sound{job="blobs",namespace="video"}', voters: any, healthy: value == 1 }
+            host: { query: 'sound{job="edge",host="files.example.org"}', voters: any, healthy: value == 1 }
+            probe: { query: 'sound{job="probes",instance="http://files.example.org/"}', voters: any, healthy: value == 1 }
+        search:
+          voters: any
+          checks:
+            pods: { query: 'sound{job="state",namespace="video",statefulset="search"}', healthy: value == 1 }
+            host: { query: 'sound{job="edge",host="search.example.org"}', healthy: value == 1 }
+            probe: { query: 'sound{job="probes",instance="http://search.example.org/"}', healthy: value == 1 }
+        player:
+          voters: any
+          depends-on: { blobs: hard }
+          checks:
+            own: { query: 'sound{job="player"}', healthy: value == 1 }
       """;
 
   @TempDir private Path folder;
@@ -90,11 +116,12 @@ class ComparisonTest {
       critical | job=db | 235 | 245 | 0 | Panopticon was first by 5m
       critical | job=db | 228 | 245 | 0 | yours was first by 2m
       critical | job=db | 200 | 245 | 1 | paged more than 15m later
-      critical | job=db | 200 | 229 | 1 | no matching incident
-      critical | job=db | 280 | 290 | 1 | no matching incident
+      critical | job=db | 200 | 229 | 1 | no page at that time
+      critical | job=db | 280 | 290 | 1 | no page at that time
+          critical | job=mail | 235 | 245 | 1 | no matching incident; pages were open for part
       warning | job=db,severity=P1 | 235 | 245 | 1 | only a warning
       warning | job=db,severity=warning | 230 | 245 | 0 | in the same step
-      critical | team=shop | 235 | 245 | 0 | could not be compared, so keep them
+      critical | team=shop | 235 | 245 | 0 | no label names its subject; pages were open for part
       critical | team=shop | 10 | 20 | 1 | no page at that time
       critical | job=db,severity=info | 0 | 300 | 0 | Firing all the time: Theirs.
       critical | job=mail | 0 | 300 | 1 | panopticon import
@@ -106,6 +133,36 @@ class ComparisonTest {
     assertThat(ComparisonText.print(comparison)).contains(text);
     assertThat(json(comparison))
         .contains("\"missed\" : " + missed, "\"isMissed\" : " + (missed > 0));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          job=blobs,namespace=video | COVERED
+          job=blobs,namespace=blog | NOT_RAISED
+          job=blobs-metrics | COVERED
+          job=state | NOT_RAISED
+          job=state,namespace=video,pod=blobs-0 | COVERED
+          job=state,namespace=video,pod=search-0 | NOT_RAISED
+          exported_service=video-blobs-9000@kubernetes | COVERED
+          exported_service=video-search-80@kubernetes | NOT_RAISED
+          namespace=video,persistentvolumeclaim=hot-data-blobs-0 | COVERED
+          namespace=video,persistentvolumeclaim=data-search-0 | NOT_RAISED
+          job=edge | NOT_RAISED
+          host=files.example.org | COVERED
+          host=search.example.org | NOT_RAISED
+          site=http://files.example.org/ | COVERED
+          site=http://search.example.org/ | NOT_RAISED
+          runbook=http://wiki.example.org/ | UNKNOWN_SUBJECT
+          job=player | COVERED
+          """)
+  void alertOnAnyNameOfAComponent_orOnWhatItTakesDown_isCovered(
+      String labels, Comparison.Outcome expected) throws IOException {
+    assertThat(compare(SITE, firing(labels, 235, 245)).alerts())
+        .extracting(Comparison.Theirs::outcome)
+        .containsExactly(expected);
   }
 
   @ParameterizedTest
@@ -147,17 +204,12 @@ class ComparisonTest {
 
   private Comparison compare(String selected, String rating, IntFunction<Answer> alerts)
       throws IOException {
-    Cluster cluster =
-        RuleFiles.load(
-            Files.writeString(folder.resolve("shop.yaml"), RULES.formatted(selected, rating)));
-    Past samples =
-        new Past(
-            minute ->
-                Answer.of(
-                    Sample.of(
-                        Labels.of("works", "instance", "a:1"),
-                        minute >= 230 && minute <= 250 ? 0 : 1),
-                    Sample.of(Labels.of("works", "instance", "b:1"), 1)));
+    return compare(RULES.formatted(selected, rating), alerts);
+  }
+
+  private Comparison compare(String rules, IntFunction<Answer> alerts) throws IOException {
+    Cluster cluster = RuleFiles.load(Files.writeString(folder.resolve("shop.yaml"), rules));
+    Past samples = new Past(ComparisonTest::samples);
     List<ReplayedIncident> incidents = new ArrayList<>();
     Timeline.discovering(
         cluster,
@@ -166,12 +218,21 @@ class ComparisonTest {
         ReplayedIncident.collectInto(incidents));
     return Comparison.of(
         incidents,
-        TeamAlerts.read(new Past(alerts), FROM, TO, STEP, at -> {}).within(cluster),
+        TeamAlerts.read(new Past((query, minute) -> alerts.apply(minute)), FROM, TO, STEP, at -> {})
+            .within(cluster),
+        cluster.components(),
         FROM,
         TO);
   }
 
-  private record Past(IntFunction<Answer> byMinute) implements SampleSource {
+  private static Answer samples(Query query, int minute) {
+    String metric = query.text().contains("works") ? "works" : "sound";
+    boolean fails = metric.equals("works") && minute >= 230 && minute <= 250;
+    Labels first = Labels.of(metric, "instance", "a:1");
+    return Answer.of(Sample.of(first, fails ? 0 : 1), Sample.of(first.with("instance", "b:1"), 1));
+  }
+
+  private record Past(BiFunction<Query, Integer, Answer> byMinute) implements SampleSource {
     @Override
     public Snapshot fetch(Collection<Query> queries) {
       throw new AssertionError("a replay does not read the present");
@@ -184,9 +245,11 @@ class ComparisonTest {
     }
 
     private Snapshot snapshot(Set<Query> queries, Instant at) {
-      Answer answer = byMinute.apply((int) Duration.between(FROM, at).toMinutes());
+      int minute = (int) Duration.between(FROM, at).toMinutes();
       return new Snapshot(
-          at, queries.stream().collect(Collectors.toMap(query -> query, query -> answer)));
+          at,
+          queries.stream()
+              .collect(Collectors.toMap(query -> query, query -> byMinute.apply(query, minute))));
     }
   }
 }

@@ -28,12 +28,20 @@ class ReplayCommandTest {
 
   @Test
   void replay_aSpanWithTrouble_sharesIncidentsAndTransitions() throws IOException {
-    assertThat(remembered("--from", FROM, "--to", TO))
+    assertThat(remembered("--from", FROM, "--to", TO, "--transitions"))
         .isEqualTo(
             new CommandRun(
                 0,
                 """
                 pair from 2026-01-01T11:00:00Z to 2026-01-01T13:00:00Z, snapshots: 121, time: 2h
+
+                ALERTS and GRAFANA_ALERTS have none of your own alerts in this period, so nothing was compared.
+
+                The pager would have got 1 page and 0 warnings:
+                  web-critical/answers: 1 page and 0 warnings; it has no parameter, so change its 'healthy' or 'for'
+                A watch also sees shorter faults. To count them, add --step 15s.
+
+                Time in each rating:
                   cluster: healthy 91.66 %, critical 8.34 %, 1 incident of 10m
                   web-critical: healthy 91.66 %, critical 8.34 %, 1 incident of 10m
                   shop: healthy 91.66 %, critical 8.34 %, 1 incident of 10m
@@ -46,12 +54,6 @@ class ReplayCommandTest {
                 2026-01-01T12:10:00Z pair: web-critical is healthy, was critical
                 2026-01-01T12:10:00Z pair: shop is healthy, was critical
                 2026-01-01T12:10:00Z pair is healthy, was critical
-
-                The pager would have got 1 page and 0 warnings:
-                  web-critical/answers: 1 page and 0 warnings; it has no parameter, so change its 'healthy' or 'for'
-                A watch also sees shorter faults. To count them, add --step 15s.
-
-                ALERTS has none of your own alerts in this period, so nothing was compared.
                 """,
                 ""));
   }
@@ -62,14 +64,16 @@ class ReplayCommandTest {
         .isEqualTo(
             """
             pair from 2026-01-02T00:04:05.678Z to 2026-01-02T01:04:05.678Z, snapshots: 2, time: 1h
-              cluster: healthy 100 %
-              web-critical: healthy 100 %
-              shop: healthy 100 %
+
+            ALERTS and GRAFANA_ALERTS have none of your own alerts in this period, so nothing was compared.
 
             The pager would have got 0 pages and 0 warnings.
             A watch also sees shorter faults. To count them, add --step 15s.
 
-            ALERTS has none of your own alerts in this period, so nothing was compared.
+            Time in each rating:
+              cluster: healthy 100 %
+              web-critical: healthy 100 %
+              shop: healthy 100 %
             """);
   }
 
