@@ -7,6 +7,7 @@ import dev.panopticon.prometheus.internal.alerting.AlertmanagerClient;
 import dev.panopticon.prometheus.internal.alerting.ClusterDelivery;
 import dev.panopticon.prometheus.internal.alerting.SenderPool;
 import dev.panopticon.prometheus.internal.exchange.Server;
+import java.lang.System.Logger.Level;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The addresses and settings for sending alerts to one or more Alertmanagers. Each of them receives
@@ -100,6 +102,7 @@ import java.util.function.Consumer;
  * <p>Immutable and thread-safe.
  */
 public final class Alertmanager {
+  private static final System.Logger LOG = System.getLogger(Alertmanager.class.getName());
   private static final Duration DEADLINE = Duration.ofSeconds(10);
 
   /** The maximum time of the requests that a sender makes in one turn. */
@@ -248,7 +251,7 @@ public final class Alertmanager {
   /**
    * Returns a copy with a handler for failed requests. For each request that an Alertmanager did
    * not accept, the handler receives one line with the host, the port and the cause. By default,
-   * failures go to the thread's uncaught exception handler.
+   * failures are logged with the {@link System.Logger} that has the name of this class.
    *
    * @param handler is called from the threads that send alerts, and must not block
    */
@@ -288,22 +291,21 @@ public final class Alertmanager {
   /** An exception from the handler must not stop alerts from being sent. */
   private void report(String problem) {
     if (problemHandler.isEmpty()) {
-      uncaught(new IllegalStateException("alerts were not sent: " + problem));
+      log(problem, null);
       return;
     }
     try {
       problemHandler.get().accept(problem);
     } catch (Throwable thrown) {
-      uncaught(thrown);
+      log(problem, thrown);
     }
   }
 
-  private static void uncaught(Throwable problem) {
-    Thread thread = Thread.currentThread();
+  private static void log(String problem, @Nullable Throwable cause) {
     try {
-      thread.getUncaughtExceptionHandler().uncaughtException(thread, problem);
+      LOG.log(Level.WARNING, "Alerts were not sent: " + problem, cause);
     } catch (Throwable ignored) {
-      // Ignored, as the JVM does: there is no other handler to report it to.
+      // Even logging can fail, as it does while the memory is full.
     }
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.panopticon.core.watch.Panopticon;
 import dev.panopticon.core.watch.Watch;
 import dev.panopticon.prometheus.internal.alerting.SenderPool;
+import dev.panopticon.testing.Logged;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.LogRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -147,11 +149,9 @@ class AlertmanagerTest {
               record(request);
               return FakeServer.reply("500 Oops", "text/plain", "");
             })) {
-      Thread.UncaughtExceptionHandler before = Thread.getDefaultUncaughtExceptionHandler();
-      Thread.setDefaultUncaughtExceptionHandler(
-          (thread, thrown) -> problems.add(thrown.getMessage()));
       Alertmanager to = Alertmanager.at(server.base());
-      try (AlertDelivery alerts =
+      try (Logged logged = Logged.by(Alertmanager.class);
+          AlertDelivery alerts =
               to.onProblem(
                       problem -> {
                         throw new IllegalStateException("the handler is broken");
@@ -159,16 +159,18 @@ class AlertmanagerTest {
                   .start();
           AlertDelivery untold = to.start()) {
         alerts.accept(new WatchedPair().round("critical", "healthy"));
-        assertThat(next(problems)).isEqualTo("the handler is broken");
+        assertThat(logged.await("HTTP 500").getThrown()).hasMessage("the handler is broken");
         next(arrived);
         assertThat(next(arrived)).contains("\"component\":\"consul\"");
 
         untold.accept(new WatchedPair().round("critical", "healthy"));
-        assertThat(untilOther(problems, "the handler is broken"))
+        LogRecord plain = logged.await("HTTP 500");
+        while (plain.getThrown() != null) {
+          plain = logged.await("HTTP 500");
+        }
+        assertThat(plain.getMessage())
             .isEqualTo(
-                "alerts were not sent: " + server.address() + " rejects the alerts, HTTP 500");
-      } finally {
-        Thread.setDefaultUncaughtExceptionHandler(before);
+                "Alerts were not sent: " + server.address() + " rejects the alerts, HTTP 500");
       }
     }
   }

@@ -12,6 +12,7 @@ import dev.panopticon.rules.internal.loader.source.SeenFiles;
 import dev.panopticon.rules.internal.loader.source.SourceFiles;
 import dev.panopticon.rules.problem.Problem;
 import dev.panopticon.rules.problem.Problems;
+import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -285,11 +286,11 @@ public final class RuleWatch implements AutoCloseable {
   }
 
   private static void report(Throwable thrown) {
-    Thread self = Thread.currentThread();
     try {
-      self.getUncaughtExceptionHandler().uncaughtException(self, thrown);
+      System.getLogger(RuleFiles.class.getName())
+          .log(Level.WARNING, "The rules are still watched after a problem: " + thrown, thrown);
     } catch (RuntimeException | Error ignored) {
-      // While the memory is full, the handler fails too. The watch has to outlive that.
+      // While the memory is full, logging fails too. The watch has to outlive that.
     }
   }
 
@@ -340,7 +341,7 @@ public final class RuleWatch implements AutoCloseable {
     /**
      * Adds a listener that is called after each reload, whether or not the changed files are valid.
      * The listener runs on the polling thread, so polling pauses until it returns. If it throws,
-     * the exception is passed to the thread's {@link Thread.UncaughtExceptionHandler} and polling
+     * the exception is logged with the {@link System.Logger} of {@link RuleFiles}, and polling
      * continues.
      */
     public Builder onReload(Consumer<Reload> listener) {

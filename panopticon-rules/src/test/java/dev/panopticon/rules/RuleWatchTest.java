@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.rules.RuleWatch.Reload;
+import dev.panopticon.testing.Logged;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -185,24 +186,25 @@ class RuleWatchTest extends WatchedRules {
   /** The one test with the real thread: it survives what a listener does, and ends when closed. */
   @Test
   void start_changes_areToldByAThreadThatOnlyClosingEnds() throws Exception {
-    BlockingQueue<Throwable> uncaught = new LinkedBlockingQueue<>();
+
     BlockingQueue<Thread> threads = new LinkedBlockingQueue<>();
     CountDownLatch second = new CountDownLatch(1);
     Consumer<Reload> listener =
         reload -> {
           Thread self = Thread.currentThread();
           threads.add(self);
-          self.setUncaughtExceptionHandler((thread, thrown) -> uncaught.add(thrown));
+
           if (reload instanceof Reload.Taken) {
             self.interrupt();
             throw new IllegalStateException("not my day");
           }
           second.countDown();
         };
-    try (RuleWatch watch =
-        RuleWatch.builder(file).every(Duration.ofMillis(1)).onReload(listener).start()) {
+    try (Logged logged = Logged.by(RuleFiles.class);
+        RuleWatch watch =
+            RuleWatch.builder(file).every(Duration.ofMillis(1)).onReload(listener).start()) {
       write("cluster.yaml", including("a.yaml", "b.yaml"));
-      assertThat(uncaught.poll(1, TimeUnit.MINUTES)).hasMessage("not my day");
+      assertThat(logged.await("not my day").getThrown()).hasMessage("not my day");
       assertThat(ids(watch.cluster())).containsExactly("a", "b");
 
       Files.delete(file);

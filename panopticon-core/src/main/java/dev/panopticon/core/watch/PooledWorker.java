@@ -51,7 +51,7 @@ final class PooledWorker implements Worker {
       try {
         job.run();
       } catch (Throwable thrown) {
-        ProblemHandler.uncaught(thrown);
+        ProblemHandler.log(thrown);
       }
     }
   }

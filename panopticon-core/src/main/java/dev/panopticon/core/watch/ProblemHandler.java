@@ -1,11 +1,14 @@
 package dev.panopticon.core.watch;
 
+import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Reports exceptions of the source, the rules and the listeners. Reporting itself never fails. */
 final class ProblemHandler {
+  private static final System.Logger LOG = System.getLogger(Watch.class.getName());
+
   private final Optional<Consumer<? super Throwable>> handler;
 
   ProblemHandler(Optional<Consumer<? super Throwable>> handler) {
@@ -14,14 +17,14 @@ final class ProblemHandler {
 
   void report(Throwable problem) {
     if (handler.isEmpty()) {
-      uncaught(problem);
+      log(problem);
       return;
     }
     try {
       handler.get().accept(problem);
     } catch (Throwable worse) {
       problem.addSuppressed(worse);
-      uncaught(problem);
+      log(problem);
     }
   }
 
@@ -30,12 +33,11 @@ final class ProblemHandler {
     lost.forEach(what -> report(new IllegalStateException(why + ", not delivered: " + what)));
   }
 
-  static void uncaught(Throwable problem) {
-    Thread thread = Thread.currentThread();
+  static void log(Throwable problem) {
     try {
-      thread.getUncaughtExceptionHandler().uncaughtException(thread, problem);
+      LOG.log(Level.WARNING, "A watch goes on after a problem: " + problem, problem);
     } catch (Throwable ignored) {
-      // Ignored, as the JVM does: there is no other handler to report it to.
+      // Even logging can fail, as it does while the memory is full.
     }
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.testing.Logged;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
@@ -274,20 +275,20 @@ class PanopticonListenersTest extends WatchedSource {
   }
 
   @Test
-  void problems_handlerThrows_goToTheUncaughtExceptionHandler() throws InterruptedException {
-    List<Throwable> uncaught = new ArrayList<>();
+  void problems_handlerThrows_areLogged() throws InterruptedException {
+
     ProblemHandler broken =
         new ProblemHandler(
             java.util.Optional.of(
                 problem -> {
                   throw new IllegalStateException("handler");
                 }));
-    Thread thread = new Thread(() -> broken.report(new IllegalStateException("first")));
-    thread.setUncaughtExceptionHandler((where, problem) -> uncaught.add(problem));
-    thread.start();
-    thread.join();
+    try (Logged logged = Logged.by(Watch.class)) {
+      broken.report(new IllegalStateException("first"));
 
-    assertThat(uncaught).singleElement().satisfies(p -> assertThat(p).hasMessage("first"));
-    assertThat(uncaught.get(0).getSuppressed()[0]).hasMessage("handler");
+      Throwable problem = logged.await("first").getThrown();
+      assertThat(problem).hasMessage("first");
+      assertThat(problem.getSuppressed()[0]).hasMessage("handler");
+    }
   }
 }
