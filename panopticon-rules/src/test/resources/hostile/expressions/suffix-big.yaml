@@ -1,4 +1,4 @@
-# cluster.yaml:11:20: error: invalid number '1h'; write a decimal number like 15, 0.15 or 1e6 [PAN-030]
+# cluster.yaml:11:20: error: invalid number '1H'; write a decimal number like 15, 0.15 or 1e6 [PAN-030]
 panopticon: 1
 cluster: attack
 voters: 3
@@ -8,4 +8,4 @@ components:
       c:
         query: x
         healthy: |-
-          value == 1h
+          value == 1H

@@ -126,6 +126,15 @@ public final class Check {
     return settings.unit;
   }
 
+  /**
+   * Returns a value as a time or a duration, if it is one and the unit does not show that.
+   *
+   * @hidden
+   */
+  public Optional<String> asTime(double value) {
+    return CheckExplanation.asTime(this, value);
+  }
+
   /** Returns the PromQL queries of this check, and the way their results are joined. */
   public Question question() {
     return question;

@@ -1,8 +1,10 @@
 package dev.panopticon.core.check;
 
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.PodNames;
 import dev.panopticon.core.internal.text.Text;
+import dev.panopticon.core.internal.text.Times;
 import dev.panopticon.core.internal.traffic.FailedSeries;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
@@ -28,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 /** The text that explains the rating of a check: its votes, and the numbers of its voters. */
 final class CheckExplanation {
   private static final MathContext SHOWN = new MathContext(6);
+  private static final Unit SECONDS = new Unit("seconds");
   private static final int MAX_NAMED = 5;
   private static final int MAX_IN_SENTENCE = 2;
 
@@ -357,16 +360,38 @@ final class CheckExplanation {
     return measured(check, row.value(), limit) + (details.isEmpty() ? "" : " (" + details + ")");
   }
 
+  /** Returns a value as a time or a duration, if it is one and the unit does not show that. */
+  static Optional<String> asTime(Check check, double number) {
+    String condition = check.bands().healthy().text();
+    String metric =
+        check.question().value().isPresent()
+            ? ""
+            : QueryFacts.of(check.question().inputs().get(0).alternatives().get(0).text())
+                .selectedMetric();
+    return Times.asTime(number, condition)
+        .filter(time -> check.unit().orElse(SECONDS).equals(SECONDS))
+        .or(
+            () ->
+                check.unit().isEmpty() && Times.isDuration(number, condition, metric)
+                    ? Optional.of(SECONDS.text(number))
+                    : Optional.empty());
+  }
+
   /** Returns a number in the unit of its check; if that looks like the limit, with all digits. */
   private static String measured(Check check, double number, @Nullable String limit) {
-    return check
-        .unit()
-        .map(
-            unit -> {
-              String text = unit.text(number);
-              return limit != null && limit.endsWith(" " + text) ? unit.exact(number) : text;
-            })
-        .orElseGet(() -> number(number));
+    return asTime(check, number)
+        .orElseGet(
+            () ->
+                check
+                    .unit()
+                    .map(
+                        unit -> {
+                          String text = unit.text(number);
+                          return limit != null && limit.endsWith(" " + text)
+                              ? unit.exact(number)
+                              : text;
+                        })
+                    .orElseGet(() -> number(number)));
   }
 
   /** Returns the named numbers that a measure is computed from. */
@@ -384,10 +409,21 @@ final class CheckExplanation {
       if (isInput && (limit == null || mentions(limit, name))) {
         double number = row.number(place);
         parts.add(
-            name + " = " + (row.hasValue() ? number(number) : measured(check, number, limit)));
+            name
+                + " = "
+                + (row.hasValue() ? input(check, name, number) : measured(check, number, limit)));
       }
     }
     return String.join(", ", parts);
+  }
+
+  private static String input(Check check, String name, double number) {
+    String measure = check.question().value().map(one -> one.text()).orElse("");
+    return Stream.of(measure, check.bands().healthy().text())
+        .filter(expression -> mentions(expression, name))
+        .flatMap(expression -> Times.asTime(number, expression).stream())
+        .findFirst()
+        .orElseGet(() -> number(number));
   }
 
   /** Returns why an expression over {@code now} cannot be computed, if that is due to a time. */

@@ -38,4 +38,19 @@ public record HoldTimes(Duration worse, Duration better, Duration unknownGrace, 
   public static HoldTimes none() {
     return NONE;
   }
+
+  /**
+   * Returns hold times with which only a worse rating must persist, like {@code for} in a rule
+   * file.
+   */
+  public static HoldTimes of(Duration worse) {
+    return new HoldTimes(worse, Duration.ZERO, Duration.ZERO, Duration.ZERO);
+  }
+
+  /**
+   * Returns a copy in which a better rating must persist for this time, like {@code recover-for}.
+   */
+  public HoldTimes withBetter(Duration time) {
+    return new HoldTimes(worse, time, unknownGrace, flapping);
+  }
 }

@@ -172,14 +172,14 @@ record Measurement(VoterStatus voter, double value, Optional<Limit> limit) {
       case "ratio" ->
           BigDecimal.valueOf(limit).movePointRight(2).stripTrailingZeros().toPlainString() + " %";
       case "bytes", "seconds" -> number(check, limit);
-      default -> SampleText.number(rounded(limit));
+      default -> check.asTime(limit).orElseGet(() -> SampleText.number(rounded(limit)));
     };
   }
 
   private static String number(Check check, double number) {
     return check
-        .unit()
-        .map(unit -> unit.text(number))
+        .asTime(number)
+        .or(() -> check.unit().map(unit -> unit.text(number)))
         .orElseGet(() -> SampleText.number(rounded(number)));
   }
 

@@ -99,11 +99,28 @@ public final class ExpressionCompiler {
   public Optional<Double> constant(Scalar text, Map<String, Object> parameters) {
     Scope scope = Scope.ofParameters(parameters);
     return tree(text)
+        .filter(ExpressionCompiler::hasNoDuration)
         .flatMap(
             tree ->
                 numeric(tree, scope)
                     .map(number -> Numeric.value(number, Row.of()))
                     .filter(value -> isComputed(value, tree, parameters)));
+  }
+
+  /** A size or a parameter has a unit of its own, such as days. */
+  private static boolean hasNoDuration(SyntaxTree tree) {
+    Optional<Token> duration =
+        tree.tokens().stream().filter(token -> token.kind() == Token.Kind.DURATION).findFirst();
+    duration.ifPresent(
+        token ->
+            tree.errors()
+                .report(
+                    Code.EXPRESSION_SYNTAX,
+                    token.offset(),
+                    token.text().length(),
+                    "'%s' is a duration, but a plain number is expected here"
+                        .formatted(token.text())));
+    return duration.isEmpty();
   }
 
   /** A parameter that is NaN has no value, which is reported where it is declared. */

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.internal.expression;
 
+import dev.panopticon.core.internal.text.Durations;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +44,8 @@ public final class ExpressionMutants {
   private static List<String> instead(Token token) {
     return switch (token.kind()) {
       case NUMBER -> shifted(token.text());
+      case DURATION ->
+          shifted(String.valueOf(Durations.parse(token.text()).orElseThrow().toMillis() / 1000.0));
       case SIGN -> confused(token.text());
       case TEXT, WORD -> List.of();
     };

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.internal.expression;
 
+import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.rules.internal.expression.ExpressionNode.Binary;
 import dev.panopticon.rules.internal.expression.ExpressionNode.Call;
 import dev.panopticon.rules.internal.expression.ExpressionNode.Extent;
@@ -92,7 +93,8 @@ final class ExpressionParser {
       return Optional.empty();
     }
     try {
-      JexlNode root = parser.parse(START, FEATURES, text, null).jjtGetChild(0);
+      JexlNode root =
+          parser.parse(START, FEATURES, withoutDurations(text, tokens), null).jjtGetChild(0);
       Converter converter = new Converter(text, tokens);
       return Optional.of(
           new SyntaxTree(text, converter.convert(root), converter.parenthesized, tokens, errors));
@@ -111,6 +113,18 @@ final class ExpressionParser {
           "invalid character, such as a line break inside quotes");
       return Optional.empty();
     }
+  }
+
+  /** JEXL has no durations, so a number of the same width stands in for each. */
+  private static String withoutDurations(String text, List<Token> tokens) {
+    StringBuilder plain = new StringBuilder(text);
+    tokens.stream()
+        .filter(token -> token.kind() == Token.Kind.DURATION)
+        .forEach(
+            token ->
+                plain.replace(
+                    token.offset(), token.end(), "1" + " ".repeat(token.text().length() - 1)));
+    return plain.toString();
   }
 
   /** Converts the JEXL nodes of one expression. */
@@ -132,7 +146,12 @@ final class ExpressionParser {
         return inner;
       }
       if (node instanceof ASTNumberLiteral literal) {
-        return new Literal(literal.getLiteral().doubleValue(), extent(node));
+        Token token = tokens.get(leaf(node, true));
+        double number =
+            token.kind() == Token.Kind.DURATION
+                ? Durations.parse(token.text()).orElseThrow().toMillis() / 1000.0
+                : literal.getLiteral().doubleValue();
+        return new Literal(number, extent(node));
       }
       if (node instanceof ASTStringLiteral literal) {
         return new Quoted(literal.getLiteral(), extent(node));

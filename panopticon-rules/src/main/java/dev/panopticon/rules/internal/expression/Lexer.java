@@ -1,5 +1,6 @@
 package dev.panopticon.rules.internal.expression;
 
+import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.rules.internal.expression.Token.Kind;
 import dev.panopticon.rules.problem.Code;
@@ -30,6 +31,8 @@ final class Lexer {
           "((?:[0-9]+(?:\\.[0-9]+)?|\\.[0-9]+)(?:[eE][+-]?[0-9]+)?)"
               + "|([A-Za-z_][A-Za-z0-9_]*)"
               + "|(&&|\\|\\||[=!<>]=|[-+*/%<>!().,\\[\\]])");
+
+  private static final Pattern DURATION = Pattern.compile("[0-9][0-9a-z]*+(?<=[a-z])(?![\\w.])");
 
   private static final Kind[] KINDS = {Kind.NUMBER, Kind.WORD, Kind.SIGN};
 
@@ -78,11 +81,23 @@ final class Lexer {
     while (at < text.length()) {
       if (WHITESPACE.indexOf(text.charAt(at)) >= 0) {
         at++;
-      } else if (!readString() && !readToken()) {
+      } else if (!readString() && !readDuration() && !readToken()) {
         return refuseCharacter();
       }
     }
     return hasNoDottedLabel() && hasKnownSyntax() && areWellFormed() ? tokens : List.of();
+  }
+
+  private boolean readDuration() {
+    Matcher duration = DURATION.matcher(text).region(at, text.length());
+    boolean followsNumber =
+        at > 0 && (Character.isDigit(text.charAt(at - 1)) || text.charAt(at - 1) == '.');
+    if (followsNumber || !duration.lookingAt() || Durations.parse(duration.group()).isEmpty()) {
+      return false;
+    }
+    tokens.add(new Token(Kind.DURATION, duration.group(), at));
+    at = duration.end();
+    return true;
   }
 
   private boolean readToken() {

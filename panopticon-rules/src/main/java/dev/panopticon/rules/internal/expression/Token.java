@@ -3,7 +3,8 @@ package dev.panopticon.rules.internal.expression;
 import java.util.List;
 
 /**
- * A token of an expression: a number, a string, a word, or an operator or other punctuation.
+ * A token of an expression: a number, a duration, a string, a word, or an operator or other
+ * punctuation.
  *
  * @param kind the kind of token
  * @param text the token as it is written
@@ -12,6 +13,7 @@ import java.util.List;
 record Token(Kind kind, String text, int offset) {
   enum Kind {
     NUMBER,
+    DURATION,
     TEXT,
     WORD,
     SIGN

@@ -1,0 +1,89 @@
+package dev.panopticon.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.sample.RecordedSamples;
+import dev.panopticon.core.sample.Sample;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Conditions take durations, and sentences show times and durations as people write them. */
+class TimesInRulesTest {
+  private static final Instant NOW = Instant.parse("2027-01-01T00:00:00Z");
+  private static final String RULES =
+      """
+      panopticon: 1
+      cluster: site
+      parameters: { days: %s }
+      components:
+        part:
+          by: whole-cluster
+          checks:
+            only: { query: %s, healthy: "%s" }
+      """;
+
+  private static ClusterStatus rate(String metric, String healthy, double value) {
+    return RuleFiles.parse("site.yaml", RULES.formatted(14, metric, healthy), Map.of())
+        .evaluate(RecordedSamples.of(List.of(Sample.of(Labels.of(metric), value)), NOW));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "500ms, 0.5",
+    "90s, 90",
+    "1h30m, 5400",
+    "14d, 1209600",
+    "1w, 604800",
+    "2*1m + 1s, 121",
+    "days*1d, 1209600",
+    "(1m), 60"
+  })
+  void duration_inACondition_isItsSeconds(String duration, double seconds) {
+    assertThat(rate("age", "value == " + duration, seconds).rating()).isEqualTo(Rating.HEALTHY);
+    assertThat(rate("age", duration + " == value", seconds + 1).rating())
+        .isEqualTo(Rating.CRITICAL);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          14 | value < 1.5h | invalid number '1.5h'
+          14 | value < 30m1h | invalid number
+          14 | value < 14days | invalid number '14days'
+          { type: number, default: 2 * 7d } | value < days | '7d' is a duration, but a plain number is expected here
+          """)
+  void duration_thatIsMalformedOrHasNoPlace_isRefused(String days, String healthy, String error) {
+    assertThatThrownBy(
+            () -> RuleFiles.parse("site.yaml", RULES.formatted(days, "age", healthy), Map.of()))
+        .hasMessageContaining(error);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          expiry | value > now + 14d | 1799752980 | 2027-01-12T11:23:00Z
+          backup | now - value < 1d | 1798500000 | 2026-12-28T23:20:00Z
+          age | value < 1d | 200000 | 2 d 7 h
+          age_seconds | value < 86400 | 200000 | 2 d 7 h
+          lag_seconds | value < 5 | 75 | 75
+          free | value > 2e9 | 1799752980 | 1799752980
+          """)
+  void value_inASentence_isShownAsWhatItIs(
+      String metric, String healthy, double value, String shown) {
+    ClusterStatus status = rate(metric, healthy, value);
+
+    assertThat(status.causes().get(0).sentence()).contains("(" + shown);
+    assertThat(status.explain()).contains(": " + shown + ", needs");
+  }
+}
