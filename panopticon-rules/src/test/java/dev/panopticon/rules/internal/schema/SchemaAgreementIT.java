@@ -10,8 +10,12 @@ import dev.panopticon.rules.problem.Severity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +29,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SchemaAgreementIT {
   private static final Path RULES = Path.of("..", "rules");
   private static final Path CASES = Path.of("src", "test", "resources");
+
+  private static final Pattern YAML_BLOCK = Pattern.compile("(?ms)^```yaml\\n(.*?)^```$");
+  private static final Pattern HEADER = Pattern.compile("(?m)^panopticon(-tests)?: 1");
+  private static final Pattern DRAFT =
+      Pattern.compile("(?ms)^panopticon: 1\\n.*?(?=^(---|\\$ |== )|\\z)");
 
   @TempDir private Path folder;
 
@@ -104,6 +113,61 @@ class SchemaAgreementIT {
   void files_thatLoad_fineForEditors(Path file) throws IOException {
     assertThat(EditorCheck.complaints(Files.readString(file))).isEmpty();
     assertThat(EditorCheck.complaintsOfOldYaml(Files.readString(file))).isEmpty();
+  }
+
+  /** A block that begins with a key of a cluster is a part of the file that {@code init} writes. */
+  @Test
+  void filesOfTheManual_fineForEditors() throws IOException {
+    List<String> complaints = new ArrayList<>();
+    int tried = 0;
+    for (Path page : filesBelow(Path.of("..", "docs"), Path.of("..", "README.md"))) {
+      for (MatchResult block : YAML_BLOCK.matcher(Files.readString(page)).results().toList()) {
+        String text = block.group(1);
+        boolean isWhole = HEADER.matcher(text).find();
+        if (isWhole || text.matches("(?s)(#[^\n]*\n)*(components|override):.*")) {
+          tried++;
+          EditorCheck.complaints(isWhole ? text : inDraft(text))
+              .forEach(one -> complaints.add(page + ": " + one));
+        }
+      }
+    }
+
+    assertThat(complaints).isEmpty();
+    assertThat(tried).isGreaterThan(50);
+  }
+
+  private static String inDraft(String part) {
+    String template = "components:\n  template: { extends: classpath:workload.yaml }\n";
+    return "panopticon: 1\ncluster: site\n"
+        + (part.contains("components:\n")
+            ? part.replaceFirst("components:\n", template)
+            : template + part);
+  }
+
+  @Test
+  void filesOfInit_fineForEditors() throws IOException {
+    List<String> complaints = new ArrayList<>();
+    int tried = 0;
+    for (Path file : filesBelow(Path.of("../samples/cli/src/test/resources/init"))) {
+      Matcher draft = DRAFT.matcher(Files.readString(file));
+      if (draft.find()) {
+        tried++;
+        EditorCheck.complaints(draft.group()).forEach(one -> complaints.add(file + ": " + one));
+      }
+    }
+
+    assertThat(complaints).isEmpty();
+    assertThat(tried).isGreaterThan(100);
+  }
+
+  private static List<Path> filesBelow(Path... roots) throws IOException {
+    List<Path> files = new ArrayList<>();
+    for (Path root : roots) {
+      try (Stream<Path> all = Files.walk(root)) {
+        all.filter(file -> file.toString().matches(".*\\.(md|txt)")).sorted().forEach(files::add);
+      }
+    }
+    return files;
   }
 
   /** Keys and shapes are what a schema is for. */

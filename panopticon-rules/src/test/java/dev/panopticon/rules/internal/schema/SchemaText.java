@@ -27,6 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class SchemaText {
   private static final String ID =
       "https://raw.githubusercontent.com/panopticon-dev/panopticon/main/rules/panopticon.schema.json";
+  private static final String COMPONENTS = "components";
   private static final String CHANGES = "-changes";
   private static final String EXTENDING = "-extending";
   private static final Map<String, Object> EMPTY =
@@ -81,6 +82,22 @@ final class SchemaText {
         "else", reference(Level.COMPONENT, ""));
   }
 
+  /** Beside a template, an entry may be changes to a component that is discovered later. */
+  private Map<String, Object> components() {
+    Key key =
+        Level.CLUSTER.described().stream()
+            .filter(one -> one.name().equals(COMPONENTS))
+            .findFirst()
+            .orElseThrow();
+    Map<String, Object> mayBeTemplate =
+        map("type", "object", "anyOf", List.of(required("extends"), required("each")));
+    return map(
+        "description", key.meaning(),
+        "if", map("additionalProperties", map("not", mayBeTemplate)),
+        "then", bare(key.value(), false),
+        "else", bare(key.value(), true));
+  }
+
   private Map<String, Object> reference(Level level, String kind) {
     String name = level.id() + kind;
     if (!definitions.containsKey(name)) {
@@ -100,6 +117,9 @@ final class SchemaText {
             key ->
                 properties.put(
                     key.name(), property(key, changes && !Level.OF_FILES.contains(key.name()))));
+    if (level == Level.CLUSTER) {
+      properties.put(COMPONENTS, components());
+    }
     Map<String, Object> schema =
         map("type", "object", "properties", properties, "additionalProperties", false);
     List<String> required =
