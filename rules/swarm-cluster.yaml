@@ -4,8 +4,8 @@ cluster: docker-swarm
 title: Docker Swarm cluster
 description: Containers on a few hosts, based on Consul, Weave Net and GlusterFS.
 runbook: "First: fix the root causes in the order shown. Users may lack services or data."
-parameters:
-  nodes: 3                # add consul_peers or gluster_bricks if only some nodes have a Consul server or a brick
+parameters:               # For five or seven machines, write `nodes: 5` or `nodes: 7`. If only three of them run a Consul
+  nodes: 3                # server, add `consul_peers: 3`. If each volume has three bricks, add `gluster_bricks: 3`.
 include:
   - host.yaml
   - docker.yaml

@@ -60,6 +60,52 @@ class LiveCheckTest {
   }
 
   @Test
+  void of_staleParameter_isToldOnceAtItsLine_andASingleCheckAtItsQuery() throws IOException {
+    List<Problem> problems =
+        check(
+            """
+            parameters: { nodes: 3 }
+            components:
+              a:
+                voters: nodes
+                checks:
+                  first: { query: first, healthy: value == 1 }
+                  second: { query: second, healthy: value == 1 }
+                  third: { query: third, healthy: value == 1 }
+            """,
+            saved(
+                "first{instance='a'} 1;first{instance='b'} 1;second{instance='a'} 1;second{instance='b'} 1;third{instance='a'} 1"));
+
+    assertThat(problems)
+        .extracting(Problem::message)
+        .containsExactly(
+            "in 2 checks, 2 voters have samples, 3 are expected: a, b",
+            "1 voter has samples, 3 are expected: a");
+    assertThat(problems.get(1).place().line() - problems.get(0).place().line()).isEqualTo(7);
+  }
+
+  @Test
+  void of_exceptThatLeavesOutNoSavedSeries_isTold() throws IOException {
+    assertThat(
+            check(
+                """
+                components:
+                  a:
+                    voters: 1
+                    except: { mount: [/tmp, /dat] }
+                    checks: { free: { query: free, healthy: value > 0 } }
+                """,
+                saved("free{instance='a',mount='/tmp'} 1;free{instance='a',mount='/data'} 1")))
+        .extracting(Problem::message)
+        .containsExactly("no saved series of 'a' has the mount '/dat'; correct it, or remove it");
+  }
+
+  private static SampleSource saved(String samples) {
+    String text = samples.replace('\'', '"').replace(';', '\n') + "\n";
+    return RecordedSamples.of(SampleText.parse(text), Instant.EPOCH);
+  }
+
+  @Test
   void of_urlsWithoutTheirPort_toldThat() throws IOException {
     assertThat(
             check(

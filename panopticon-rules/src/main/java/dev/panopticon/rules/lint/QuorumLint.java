@@ -3,15 +3,11 @@ package dev.panopticon.rules.lint;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Combination.Ladder;
 import dev.panopticon.core.rating.Rung;
-import dev.panopticon.rules.internal.loader.parameter.ParameterValues;
 import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
-import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.lint.Lint.CheckLint;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Place;
-import java.util.Map;
-import java.util.Optional;
 
 /** Finds even numbers of voters, where a majority tolerates no more losses than with one less. */
 final class QuorumLint implements CheckLint {
@@ -70,23 +66,7 @@ final class QuorumLint implements CheckLint {
   private static Place size(LintedCheck check) {
     return check
         .scalar("voters")
-        .flatMap(name -> origin(check, name))
+        .flatMap(name -> check.owner().origin(name))
         .orElse(check.place("voters"));
-  }
-
-  /** A default that only names another parameter is changed where that one is set. */
-  private static Optional<Place> origin(LintedCheck check, Scalar parameter) {
-    String name = parameter.text().strip();
-    Map<String, Place> places = check.owner().parameters().places();
-    return check
-        .owner()
-        .source()
-        .map()
-        .section("parameters")
-        .get(name)
-        .flatMap(ParameterValues::declaredValue)
-        .filter(value -> value.place().equals(places.get(name)))
-        .flatMap(value -> value instanceof Scalar other ? origin(check, other) : Optional.empty())
-        .or(() -> Optional.ofNullable(places.get(name)));
   }
 }

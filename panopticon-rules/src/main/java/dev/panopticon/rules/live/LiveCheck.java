@@ -55,6 +55,7 @@ public final class LiveCheck {
   private final SampleSource source;
   private final RawCounters counters = new RawCounters();
   private final FailureLabels failures = new FailureLabels();
+  private final WrongSizes sizes = new WrongSizes();
   private final UnjoinableSamples joins;
 
   /** Whether to report every gap, although it may be an outage and no mistake. */
@@ -202,6 +203,7 @@ public final class LiveCheck {
     List<InspectedCheck> checks = components.stream().flatMap(this::checks).toList();
     boolean isAboutSource = isRefusedAlike();
     checks.forEach(check -> inspectSamples(check, isAboutSource));
+    sizes.report();
     addFamilyQueries();
     missing.report();
     new UnmatchedBackends(snapshot, source).report(components, findings);
@@ -351,7 +353,7 @@ public final class LiveCheck {
     }
     if (isAnswered) {
       String host = loaded.cluster().hostLabel();
-      missing.add(inspected, new SampleInspector(check, snapshot, host, ofCheck).inspect());
+      missing.add(inspected, new SampleInspector(inspected, snapshot, host, sizes).inspect());
       counters.add(check, snapshot, ofCheck);
       if (isFull) {
         new SourceHints(snapshot).report(check, ofCheck);

@@ -39,17 +39,21 @@ final class SampleInspector {
   private final VoterLabels labels;
   private final String hostLabel;
   private final Findings findings;
+  private final InspectedCheck inspected;
+  private final WrongSizes sizes;
 
   /** Whether a reported problem explains already why no sample can be used. */
   private boolean isExplained;
 
-  SampleInspector(LoadedCheck loaded, Snapshot snapshot, String hostLabel, Findings findings) {
-    this.check = loaded.check();
-    this.loaded = loaded;
+  SampleInspector(InspectedCheck inspected, Snapshot snapshot, String hostLabel, WrongSizes sizes) {
+    this.inspected = inspected;
+    this.check = inspected.check();
+    this.loaded = inspected.loaded();
     this.snapshot = snapshot;
     this.labels = new VoterLabels(hostLabel);
     this.hostLabel = hostLabel;
-    this.findings = findings;
+    this.findings = inspected.findings();
+    this.sizes = sizes;
   }
 
   /** Returns the first query of each input that the check needs, and that has no samples. */
@@ -86,7 +90,7 @@ final class SampleInspector {
           labels.voters(
               samples(check.exclusion().targets().stream().map(Query::of).toList()),
               check.voters().by()));
-      new VoterCount(loaded, heard, findings).inspect(first);
+      new VoterCount(inspected, heard, sizes).inspect(first);
       readLabels(samples);
       first.input().split().ifPresent(split -> split(split, samples));
       usable();

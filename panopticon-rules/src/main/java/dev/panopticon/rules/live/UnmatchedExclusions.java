@@ -2,10 +2,14 @@ package dev.panopticon.rules.live;
 
 import dev.panopticon.core.internal.promql.Exclusion;
 import dev.panopticon.core.internal.promql.ParsedQuery;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.rules.internal.probe.NoData;
 import dev.panopticon.rules.internal.probe.Selectors;
+import dev.panopticon.rules.internal.promql.Answers;
 import dev.panopticon.rules.problem.Code;
+import dev.panopticon.rules.problem.Place;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,17 +38,39 @@ record UnmatchedExclusions(SampleSource source) {
             .distinct()
             .map(one -> ParsedQuery.addMatchers(value.matcher(), one))
             .toList();
-    if (selectors.size() <= MAX_SELECTORS
-        && NoData.unseen(source, selectors.stream(), "1d").containsAll(selectors)) {
-      InspectedCheck first = checks.get(0);
+    if (selectors.isEmpty() || selectors.size() > MAX_SELECTORS) {
+      return;
+    }
+    InspectedCheck first = checks.get(0);
+    String id = first.owner().component().id();
+    Place place = first.loaded().map().keyPlace("except");
+    if (NoData.unseen(source, selectors.stream(), "1d").containsAll(selectors)) {
       first
           .findings()
           .add(
               Code.NO_SAMPLES,
-              first.loaded().map().keyPlace("except"),
+              place,
               "no series of '%s' has had the %s '%s' for a day; correct it, or remove it"
-                  .formatted(first.owner().component().id(), value.label(), value.text()));
+                  .formatted(id, value.label(), value.text()));
+    } else if (isMissingFromSaved(selectors)) {
+      first
+          .findings()
+          .add(
+              Code.NO_SAMPLES,
+              place,
+              "no saved series of '%s' has the %s '%s'; correct it, or remove it"
+                  .formatted(id, value.label(), value.text()));
     }
+  }
+
+  /** Saved samples have no past, so only their one moment can tell. */
+  private boolean isMissingFromSaved(List<String> selectors) {
+    Query past = Query.of("last_over_time(%s[1d])".formatted(selectors.get(0)));
+    return source.search(List.of(past)).answer(past) instanceof Answer.Failed failed
+        && failed.gap() == Answer.Gap.UNREAD_PAST
+        && Answers.fetch(source::search, selectors.stream(), one -> one).values().stream()
+            .map(Answers::asEmpty)
+            .allMatch(one -> one instanceof Answer.Samples found && found.samples().isEmpty());
   }
 
   private static Stream<String> selectors(InspectedCheck check) {

@@ -4,11 +4,12 @@ import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.QueryLocation;
-import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Notes;
+import dev.panopticon.rules.problem.Place;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -19,13 +20,15 @@ final class VoterCount {
   private final Voters expected;
   private final LoadedCheck loaded;
   private final SortedSet<String> heard;
-  private final Findings findings;
+  private final InspectedCheck inspected;
+  private final WrongSizes sizes;
 
-  VoterCount(LoadedCheck loaded, SortedSet<String> heard, Findings findings) {
+  VoterCount(InspectedCheck inspected, SortedSet<String> heard, WrongSizes sizes) {
+    this.inspected = inspected;
+    this.loaded = inspected.loaded();
     this.expected = loaded.check().voters();
-    this.loaded = loaded;
     this.heard = heard;
-    this.findings = findings;
+    this.sizes = sizes;
   }
 
   /** Reports missing and unexpected voters at the query that identifies them. */
@@ -81,18 +84,26 @@ final class VoterCount {
 
   private void report(Code code, QueryLocation first, String who) {
     String have = Text.count(heard.size(), "voter has samples", "voters have samples");
-    findings.add(
-        code,
-        first.place(),
+    Optional<Node> voters = loaded.map().get("voters");
+    Optional<Place> origin =
+        voters.flatMap(
+            one ->
+                one instanceof Node.Scalar name
+                    ? inspected.owner().origin(name)
+                    : Optional.empty());
+    String message =
         "%s, %d %s expected%s"
             .formatted(
-                have, expected.expected(), Text.plural(expected.expected(), "is", "are"), who),
-        loaded
-            .map()
-            .get("voters")
-            .map(Node::place)
-            .map(place -> Notes.related(place, "expected here"))
-            .orElse(Notes.none()));
+                have, expected.expected(), Text.plural(expected.expected(), "is", "are"), who);
+    Notes notes =
+        voters.map(one -> Notes.related(one.place(), "expected here")).orElse(Notes.none());
+    if (origin.isPresent()) {
+      sizes.add(
+          new WrongSizes.Size(origin.get(), code, heard.size()),
+          new WrongSizes.Finding(inspected.findings(), first.place(), message, notes));
+    } else {
+      inspected.findings().add(code, first.place(), message, notes);
+    }
   }
 
   private static String shown(Collection<String> names) {

@@ -12,6 +12,7 @@ import dev.panopticon.rules.internal.expression.ExpressionNode;
 import dev.panopticon.rules.internal.expression.ExpressionNode.Extent;
 import dev.panopticon.rules.internal.expression.ExpressionNode.Label;
 import dev.panopticon.rules.internal.loader.parameter.ParameterScope;
+import dev.panopticon.rules.internal.loader.parameter.ParameterValues;
 import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource;
 import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
@@ -151,6 +152,23 @@ public record LoadedCluster(
     /** Returns the same keys with another component. */
     public LoadedComponent with(Component other) {
       return new LoadedComponent(other, source, parameters, checks);
+    }
+
+    /**
+     * Returns where a parameter gets its value. A default that only names another parameter is
+     * changed where that one is set.
+     */
+    public Optional<Place> origin(Scalar parameter) {
+      String name = parameter.text().strip();
+      Map<String, Place> places = parameters.places();
+      return source
+          .map()
+          .section("parameters")
+          .get(name)
+          .flatMap(ParameterValues::declaredValue)
+          .filter(value -> value.place().equals(places.get(name)))
+          .flatMap(value -> value instanceof Scalar other ? origin(other) : Optional.empty())
+          .or(() -> Optional.ofNullable(places.get(name)));
     }
 
     /** Returns its keys as its own file has them. */

@@ -32,6 +32,11 @@ public record Findings(Suppressions suppressions, Problems problems, List<Mappin
     return new Findings(suppressions, new Problems(), levels);
   }
 
+  /** Returns whether a code is suppressed here, which counts as a use of that suppression. */
+  public boolean suppress(Code code) {
+    return suppressions.silence(code, levels);
+  }
+
   /** Reports a finding, unless it is suppressed. */
   public void add(Code code, Place place, String message) {
     add(code, place, message, Notes.none());
@@ -39,7 +44,7 @@ public record Findings(Suppressions suppressions, Problems problems, List<Mappin
 
   /** Reports a finding with notes, unless it is suppressed. */
   public void add(Code code, Place place, String message, Notes notes) {
-    if (!suppressions.silence(code, levels)) {
+    if (!suppress(code)) {
       problems.add(code, place, message, notes);
     }
   }
