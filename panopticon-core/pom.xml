@@ -28,6 +28,13 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <configuration>
+          <!-- These packages are exported only to the other modules of Panopticon. -->
+          <excludePackageNames>*.internal.*:*.evidence:*.node:*.purpose</excludePackageNames>
+        </configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>

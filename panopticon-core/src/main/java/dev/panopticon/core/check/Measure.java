@@ -37,6 +37,16 @@ public record Measure(
   }
 
   /**
+   * Returns what a request check computes the value from.
+   *
+   * @hidden
+   */
+  @Override
+  public Optional<RatedRequests> requests() {
+    return requests;
+  }
+
+  /**
    * Applies this formula to the sample values of one instance. For example, {@code load / cores}
    * gives 0.5 if {@code load} is 2 and {@code cores} is 4.
    *

@@ -4,7 +4,6 @@ import dev.panopticon.core.internal.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * Something that changed in a component, such as its version.
@@ -15,7 +14,7 @@ import java.util.Locale;
  * @param outcome what is known of the component after it
  */
 public record RecentChange(
-    Kind kind,
+    ChangeKind kind,
     String component,
     Instant at,
     List<String> hosts,
@@ -32,7 +31,7 @@ public record RecentChange(
 
   /** Creates a change of which it is not known that it was harmless. */
   public RecentChange(
-      Kind kind, String component, Instant at, List<String> hosts, String from, String to) {
+      ChangeKind kind, String component, Instant at, List<String> hosts, String from, String to) {
     this(kind, component, at, hosts, from, to, Outcome.SUSPECT);
   }
 
@@ -53,26 +52,9 @@ public record RecentChange(
     UNANSWERED
   }
 
-  /** The kinds of change, the most telling first. */
-  public enum Kind {
-    /** A label shows a new version. */
-    VERSION,
-    /** A deployment started other pods. */
-    ROLLOUT,
-    /** The time at which the configuration was last loaded moved. */
-    RELOAD,
-    /** The start time of a process moved. */
-    RESTART;
-
-    /** Returns its key in rule files. */
-    public String word() {
-      return name().toLowerCase(Locale.ROOT);
-    }
-  }
-
   /** Returns whether somebody made this change. A restart may be an effect of the fault. */
   public boolean isDeliberate() {
-    return kind != Kind.RESTART;
+    return kind != ChangeKind.RESTART;
   }
 
   /** Returns whether it happened at the right time to have caused a fault with this start. */

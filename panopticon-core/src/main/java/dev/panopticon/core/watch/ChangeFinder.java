@@ -10,6 +10,7 @@ import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.cluster.Role;
+import dev.panopticon.core.evidence.ChangeKind;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.evidence.RecentChange.Outcome;
 import dev.panopticon.core.evidence.Signs;
@@ -359,12 +360,11 @@ final class ChangeFinder {
 
   /** A rollout that brings a new version is one change, and the version says more. */
   private static boolean bringsVersion(RecentChange rollout, List<RecentChange> all) {
-    return rollout.kind() == RecentChange.Kind.ROLLOUT
+    return rollout.kind() == ChangeKind.ROLLOUT
         && all.stream()
             .filter(
                 one ->
-                    one.kind() == RecentChange.Kind.VERSION
-                        && one.component().equals(rollout.component()))
+                    one.kind() == ChangeKind.VERSION && one.component().equals(rollout.component()))
             .anyMatch(version -> version.at().isAfter(rollout.at().minus(PAUSE)));
   }
 
@@ -386,9 +386,7 @@ final class ChangeFinder {
     Instant rolledBack =
         all.stream()
             .filter(
-                one ->
-                    one.kind() == RecentChange.Kind.VERSION
-                        && one.component().equals(best.component()))
+                one -> one.kind() == ChangeKind.VERSION && one.component().equals(best.component()))
             .filter(one -> one.from().equals(best.to()))
             .map(RecentChange::at)
             .filter(best.at()::isAfter)
@@ -402,7 +400,7 @@ final class ChangeFinder {
     return new RecentChange(
         best.kind(),
         best.component(),
-        best.kind() == RecentChange.Kind.VERSION
+        best.kind() == ChangeKind.VERSION
             ? Collections.min(same.stream().map(RecentChange::at).toList())
             : best.at(),
         same.stream().flatMap(one -> one.hosts().stream()).distinct().sorted().toList(),

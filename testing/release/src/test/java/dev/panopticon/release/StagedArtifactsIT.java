@@ -7,8 +7,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -18,6 +21,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The files of a release are complete, and there are no others. */
 @EnabledIfSystemProperty(
@@ -25,6 +29,8 @@ import org.junit.jupiter.params.provider.MethodSource;
     matches = ".+",
     disabledReason = "needs -Prelease")
 class StagedArtifactsIT {
+  private static final Pattern SIGNATURE =
+      Pattern.compile("(?s)<div class=\"member-signature\">.*?</div>");
   private static final String JARS = "dev.panopticon.release.PublishedArtifactsTest#jars";
   private static final String VERSION = System.getProperty("staged.version");
   private static final Path GROUP = Checkout.STAGING.resolve("dev/panopticon");
@@ -92,6 +98,21 @@ class StagedArtifactsIT {
       assertThat(new String(jar.getInputStream(page).readAllBytes(), UTF_8))
           .contains("/panopticon-core/" + VERSION + "/dev.panopticon.core/dev/panopticon/core/")
           .contains("/java.base/java/lang/Object.html");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"core", "rules", "prometheus"})
+  void javadoc_showsOnlyTheApi(String module) throws IOException {
+    String internal = "(?s).*panopticon[./]\\w+[./](internal|evidence|node|purpose)[./].*";
+    try (ZipFile jar = new ZipFile(files("panopticon-" + module).get("-javadoc.jar").toFile())) {
+      for (ZipEntry page : Collections.list(jar.entries())) {
+        assertThat(page.getName()).doesNotMatch(internal);
+        String text = new String(jar.getInputStream(page).readAllBytes(), UTF_8);
+        assertThat(SIGNATURE.matcher(text).results().map(MatchResult::group))
+            .as(page.getName())
+            .noneMatch(signature -> signature.matches(internal));
+      }
     }
   }
 
