@@ -58,7 +58,10 @@ final class VoterEvaluator {
   VoterStatus rate(Object voter, VoterSamples.OfVoter ofVoter) {
     rows.start();
     if (isUnidentified(check, voter)) {
-      rows.unusable("no label " + missingLabels() + " identifies it");
+      rows.unusable(
+          "no label "
+              + missingLabels()
+              + " identifies it; for a single number, write 'by: whole-cluster'");
     } else {
       ofVoter.groups().values().forEach(group -> rateGroup(group, ofVoter));
     }

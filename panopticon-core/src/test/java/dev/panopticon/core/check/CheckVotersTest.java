@@ -278,7 +278,7 @@ class CheckVotersTest {
     assertThat(status.reason())
         .isEqualTo(
             "2 of 3 healthy, 3 needed ((no host): silent: no label instance "
-                + "identifies it), one more loss is critical");
+                + "identifies it; for a single number, write 'by: whole-cluster'), one more loss is critical");
   }
 
   @Test

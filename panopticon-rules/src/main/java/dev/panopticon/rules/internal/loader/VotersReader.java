@@ -113,7 +113,7 @@ record VotersReader(MappingReader fields, Context context) {
       context.report(
           Code.VOTERS,
           fields.place(),
-          "missing number of voters: add 'voters: N' here, to the component or to the cluster");
+          "missing number of voters: add 'voters: N' here, to the component or to the cluster; for a single number without the label instance, add 'by: whole-cluster' instead");
       return Optional.empty();
     }
     if (voters.get() instanceof Mapping size) {
