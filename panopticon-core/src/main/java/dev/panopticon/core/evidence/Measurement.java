@@ -27,6 +27,8 @@ import java.util.Set;
  */
 record Measurement(VoterStatus voter, double value, Optional<Limit> limit) {
 
+  private static final Set<List<String>> BY_WORKLOAD =
+      Set.of(List.of("namespace", "deployment"), List.of("namespace", "workload"));
   private static final Set<String> SELF_ROUNDING_UNITS = Set.of("ratio", "bytes", "seconds");
 
   /**
@@ -83,7 +85,7 @@ record Measurement(VoterStatus voter, double value, Optional<Limit> limit) {
     if (check.meaning() == Meaning.REMOVAL) {
       return " ago";
     }
-    if ((Signs.isReadiness(check) || check.voters().by().equals(List.of("namespace", "deployment")))
+    if ((Signs.isReadiness(check) || BY_WORKLOAD.contains(check.voters().by()))
         && names.matches("[^ ]+, [^ ]+")) {
       return " of " + names.replace(", ", "/");
     }
