@@ -176,10 +176,11 @@ final class DockerRoutes {
    * Returns the service behind a probed address. All backends must have been added, because only a
    * proxy shows that a host belongs to this site.
    *
+   * @param urls all addresses of the probe
    * @param linked the service that has that very address or name
    */
   Optional<WorkloadName> addAddress(
-      String probe, String url, Backend address, Optional<WorkloadName> linked) {
+      String probe, String url, Set<String> urls, Backend address, Optional<WorkloadName> linked) {
     if (services.isEmpty()) {
       return linked;
     }
@@ -188,8 +189,13 @@ final class DockerRoutes {
         Stream.concat(
                 Stream.of(host).filter(servedBy::containsKey),
                 servedBy.keySet().stream()
-                    .filter(one -> isNamed(host, one) && !one.matches(Words.COMMON_SERVICES)))
-            .findFirst();
+                    .filter(
+                        one ->
+                            isNamed(host, one)
+                                && (!one.matches(Words.COMMON_SERVICES)
+                                    || isOfOwnDomain(host, urls))))
+            .findFirst()
+            .or(() -> remainingBackend(host, urls));
     Optional<WorkloadName> owner = linked.or(() -> name.map(known::get));
     Set<String> projects = probed.computeIfAbsent(probe, first -> new TreeSet<>());
     name.map(servedBy::get).orElse(Set.of()).stream()
@@ -207,6 +213,39 @@ final class DockerRoutes {
       }
     }
     return owner;
+  }
+
+  /**
+   * Any provider has a host such as {@code api}. It is one of this site if another probed host of
+   * its domain is named after a backend.
+   */
+  private boolean isOfOwnDomain(String host, Set<String> urls) {
+    return urls.stream()
+        .map(url -> Address.of(url).fullName())
+        .filter(other -> domain(other).equals(domain(host)))
+        .anyMatch(
+            other ->
+                servedBy.keySet().stream()
+                    .anyMatch(one -> isNamed(other, one) && !one.matches(Words.COMMON_SERVICES)));
+  }
+
+  /**
+   * Traefik names its backends after services, and not after their hosts. So a host with the name
+   * of a project leads to the one backend of that project after which no probed host is named.
+   */
+  private Optional<String> remainingBackend(String host, Set<String> urls) {
+    List<String> left =
+        known.entrySet().stream()
+            .filter(one -> !one.getKey().contains(".") && isNamed(host, one.getValue().namespace()))
+            .map(Map.Entry::getKey)
+            .filter(
+                name -> urls.stream().noneMatch(url -> isNamed(Address.of(url).fullName(), name)))
+            .toList();
+    return left.size() == 1 ? Optional.of(left.get(0)) : Optional.empty();
+  }
+
+  private static String domain(String host) {
+    return host.substring(host.indexOf('.') + 1);
   }
 
   /** A host that is named after a project or a service leads there, by way of any web server. */

@@ -162,7 +162,7 @@ final class WorkloadPlaces {
     for (String url : urls) {
       Backend address = Backend.of(Labels.of(Map.of("instance", url)));
       onDocker
-          .addAddress(id, url, address, linker.ofAddress(url, routes).only())
+          .addAddress(id, url, urls, address, linker.ofAddress(url, routes).only())
           .ifPresent(owner -> addEntrance(owner, id, address));
     }
   }

@@ -164,7 +164,9 @@ public record BackendChecks(
     where.read(); // reports wrong labels even if no query gets them
     List<Query> unreached =
         backends.scalars("unless").stream().flatMap(query -> where.query(query).stream()).toList();
-    List<Query> interrupted = unreached.isEmpty() ? List.of() : interruptions(own);
+    // The only scrapes in the template for Docker are those of cAdvisor, and it has no pods.
+    boolean isOnDocker = WorkloadStandIns.isForDocker(service.source());
+    List<Query> interrupted = isOnDocker || unreached.isEmpty() ? List.of() : interruptions(own);
     List<Position.Proxy> proxies = new ArrayList<>(own.position().proxies());
     proxies.add(
         new Position.Proxy(
@@ -174,7 +176,9 @@ public record BackendChecks(
             interrupted));
     Position position = new Position(List.of(), proxies);
     List<Reason> reasons =
-        added.isEmpty() || own.checks().stream().noneMatch(one -> one.meaning() == Meaning.PODS)
+        added.isEmpty()
+                || isOnDocker
+                || own.checks().stream().noneMatch(one -> one.meaning() == Meaning.PODS)
             ? List.of()
             : new ReasonReader(around, ofProxy)
                 .read(backends.section(ReasonReader.KEY)).stream()

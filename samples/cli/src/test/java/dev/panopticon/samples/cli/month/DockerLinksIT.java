@@ -93,6 +93,51 @@ class DockerLinksIT {
   }
 
   @Test
+  void serviceBehindTraefik_isTheOnlyCauseOfItsOwnFailures() throws Exception {
+    add(machine("one"), "office", "traefik", "api", "wiki", "portal");
+    site.others =
+        out -> {
+          Map<String, Integer> hosts =
+              Map.of(
+                  "api",
+                  runs("release") ? 200 : 500,
+                  "wiki",
+                  runs("port label") ? 200 : 502,
+                  "portal",
+                  runs("portal") ? 200 : 500);
+          boolean hasProxy = runs("office/traefik");
+          if (hasProxy) {
+            scrapeProxy(out, "traefik", "one", hosts);
+          } else {
+            out.gauge("up", "job=traefik,instance=one:2019", 0);
+          }
+          hosts.forEach(
+              (host, status) ->
+                  probe(out, host.replace("portal", "office"), hasProxy ? status : 0));
+        };
+    site.run(12);
+    Instant calm = site.scrapes.now();
+    outage(List.of("port label"), "wiki answers with errors", "wiki");
+    outage(List.of("portal"), "portal answers with errors", "portal");
+    Instant released = site.scrapes.now();
+    faults.add("release");
+    site.run(3);
+    faults.clear();
+    site.run(3);
+    Instant stopped = site.scrapes.now();
+    outage(List.of("office/traefik"), "no running container", "traefik");
+
+    try (SiteServer server = new SiteServer(site.scrapes, folder)) {
+      String rules = server.init(calm);
+
+      assertOutages(server, rules);
+      List<Seen> rounds = server.replay(rules, released, stopped.plusSeconds(180));
+      assertThat(rounds.stream().mapToInt(Seen::pages).sum()).as(Seen.story(rounds)).isEqualTo(2);
+      assertThat(rounds.get(rounds.size() - 1).causes()).containsExactly("traefik");
+    }
+  }
+
+  @Test
   void probe_leadsToTheProjectsThatItMayReach() throws Exception {
     Machine one = machine("one");
     add(one, "files", "app", "web");
