@@ -46,6 +46,8 @@ class StackCausesTest {
       the machine of a stranger | web: stack: a, depends-on: { hosts: maybe }; pay: stack: b; hosts: machines: true | 60 pay full, 60 web errors | hosts web
       no way around `none` | web: stack: a, depends-on: { db: none }; pay: stack: a; db: stack: a | 60 db errors, 60 web errors | web db
       nor through a shared service | web: stack: a; auth: stack: all; db: stack: b | 60 db errors, 60 web errors | web db
+      a dead proxy takes the traffic away | lb: stack: a, init: { kind: proxy }; busy: stack: a | 60 lb down, 90 busy quiet | lb
+      but not in another stack | lb: stack: a, init: { kind: proxy }; busy: stack: b | 60 lb down, 90 busy quiet | lb busy
       the only restart | cart: stack: a; pay: stack: a | 50 pay restart, 60 pay errors, 90 cart errors | pay
       the only release | cart: stack: a; pay: stack: a; tax: stack: a | 50 pay release, 60 pay errors, 60 cart errors, 60 tax errors | pay
       evidence before names | web: stack: a; pay: stack: a | 50 web restart, 60 pay errors, 60 web errors | web

@@ -28,11 +28,15 @@ import java.util.stream.Stream;
  * instance on a machine of its own name. Ids that start with {@code db} are stores, and {@code
  * hosts} stands for the machines. Events are written like {@code 60 web errors}: from that second
  * on, the component has {@code errors}, is {@code down} or is {@code fine} again, or its machine is
- * {@code full}. It can also get a {@code restart} or a {@code release}.
+ * {@code full}. It can also get a {@code restart} or a {@code release}. Ids that start with {@code
+ * busy} also have their traffic rated, and can become {@code quiet}.
  */
 final class StackScene implements SampleSource {
   private static final Instant START = Instant.parse("2027-01-01T00:00:00Z");
   private static final int INTERVAL_SECONDS = 30;
+
+  private static final String TRAFFIC =
+      ", traffic: { means: traffic, query: 'calls{job=\"%s\"}', healthy: value > 0 }";
 
   private final Cluster cluster;
   private final List<Event> events = new ArrayList<>();
@@ -59,9 +63,13 @@ final class StackScene implements SampleSource {
               %1$s: { %2$s, jobs: %1$s,
                 changes: { restart: 'started{job="%1$s"}', version: 'build{job="%1$s"}' },
                 checks: { errors: {
-                  query: 'rate(errors{job="%1$s"}[2m])', healthy: value == 0, idle: value < 0, symptom: %3$s } } }
+                  query: 'rate(errors{job="%1$s"}[2m])', healthy: value == 0, idle: value < 0, symptom: %3$s }%4$s } }
             """
-                  .formatted(parts[0], parts[1], !parts[0].startsWith("db")));
+                  .formatted(
+                      parts[0],
+                      parts[1],
+                      !parts[0].startsWith("db"),
+                      parts[0].startsWith("busy") ? TRAFFIC.formatted(parts[0]) : ""));
     }
     return new RuleFolder(folder).cluster(text.toString()).load();
   }
@@ -116,6 +124,7 @@ final class StackScene implements SampleSource {
           case "up" -> Sample.of(labels, state.equals("down") ? 0 : 1);
           case "rate(errors" ->
               state.equals("down") ? null : Sample.of(labels, state.equals("errors") ? 1 : 0);
+          case "calls" -> Sample.of(labels, latest(id, at, "quiet").what().equals("quiet") ? 0 : 1);
           case "full" ->
               Sample.of(labels, latest(id, at, "full", "fine").what().equals("full") ? 1 : 0);
           case "started" ->

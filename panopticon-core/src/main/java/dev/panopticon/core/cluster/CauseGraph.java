@@ -1,6 +1,5 @@
 package dev.panopticon.core.cluster;
 
-import dev.panopticon.core.cluster.BlameRule.Veto;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.EnumSet;

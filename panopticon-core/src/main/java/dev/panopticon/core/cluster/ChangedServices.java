@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * Knows which faults follow a change of their own component, for {@link BlameRule#CHANGED_SERVICE}
- * and {@link BlameRule.Veto#OWN_CHANGE}.
+ * and {@link Veto#OWN_CHANGE}.
  */
 final class ChangedServices {
   private final Topology topology;

@@ -22,8 +22,7 @@ class BlameRuleTest {
                 .map(name -> name.group(1).toUpperCase(Locale.ROOT).replace(' ', '_')))
         .as("give each a line in docs/concepts/root-causes.md; then run RecordedDaysIT")
         .containsExactlyElementsOf(
-            Stream.<Enum<?>>concat(
-                    Stream.of(BlameRule.values()), Stream.of(BlameRule.Veto.values()))
+            Stream.<Enum<?>>concat(Stream.of(BlameRule.values()), Stream.of(Veto.values()))
                 .map(Enum::name)
                 .toList());
   }

@@ -3,8 +3,11 @@ package dev.panopticon.samples.statuspage.days;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.watch.IncidentEvent.Kind;
 import dev.panopticon.core.watch.Round;
+import dev.panopticon.core.watch.StatusTracker;
+import dev.panopticon.core.watch.TrackerState;
 import dev.panopticon.prometheus.PrometheusSource;
 import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.samples.statuspage.days.EventScore.Verdict;
@@ -23,6 +26,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -44,11 +48,16 @@ class BlameCountsIT {
 
   /** The events in which a rule was used, and those that change without it. */
   private static final class Counts {
+    final String title;
     final List<String> right = new ArrayList<>();
     final List<String> wrong = new ArrayList<>();
     final List<String> worseWithout = new ArrayList<>();
     final List<String> betterWithout = new ArrayList<>();
     final List<String> otherMessages = new ArrayList<>();
+
+    Counts(Enum<?> rule) {
+      title = title(rule);
+    }
   }
 
   /** The verdict on an event, and the incidents that it opened or made worse. */
@@ -70,15 +79,76 @@ class BlameCountsIT {
     }
   }
 
+  /** A recording that has been watched with all rules, and can be watched again without one. */
+  private static final class Trial {
+    final List<Round> usual;
+    private final CachedLane recording;
+    private final List<Round> beforeLookUp = new ArrayList<>();
+    private final List<Set<Enum<?>>> used = new ArrayList<>();
+    private final Set<Enum<?>> omitted = new HashSet<>();
+
+    Trial(CachedLane recording, Cluster rules) throws ReflectiveOperationException {
+      this.recording = recording;
+      Set<Enum<?>> inRound = new HashSet<>();
+      usual =
+          recording.watch(
+              withTrial(rules, omitted, inRound::add),
+              round -> {
+                beforeLookUp.add(round);
+                used.add(Set.copyOf(inRound));
+                inRound.clear();
+              });
+    }
+
+    List<Round> roundsThatUse(Enum<?> rule) {
+      return IntStream.range(0, usual.size())
+          .filter(i -> used.get(i).contains(rule))
+          .mapToObj(usual::get)
+          .toList();
+    }
+
+    /** Rates only the rounds that have used the rule, or that follow a different result. */
+    List<Round> without(Enum<?> rule) {
+      omitted.add(rule);
+      StatusTracker changes = StatusTracker.create();
+      List<Round> rounds = new ArrayList<>();
+      TrackerState state = TrackerState.empty();
+      boolean isAsUsual = true;
+      for (int i = 0; i < usual.size(); i++) {
+        Round round = usual.get(i);
+        if (isAsUsual && !used.get(i).contains(rule)) {
+          // The next look-up depends on those before it.
+          changes.lookUpChanges(beforeLookUp.get(i), recording, () -> false);
+        } else {
+          ClusterStatus status = round.status();
+          Round tracked = state.step(status.cluster(), status.scenario().snapshot()).orElseThrow();
+          round = changes.lookUpChanges(tracked, recording, () -> false);
+          isAsUsual = memory(round.state()).equals(memory(usual.get(i).state()));
+        }
+        rounds.add(round);
+        state = round.state();
+      }
+      omitted.clear();
+      return rounds;
+    }
+
+    private static List<Object> memory(TrackerState state) {
+      return List.of(
+          state.faults(),
+          state.incidents(),
+          state.subjects().values().stream().map(one -> one.standing().rating()).toList());
+    }
+  }
+
   static Stream<RecordedLane> lanes() throws IOException {
     return RecordedDaysIT.lanes();
   }
 
   @BeforeAll
   static void listRules() throws ClassNotFoundException {
-    for (String type : List.of(RULES, RULES + "$Veto")) {
+    for (String type : List.of(RULES, "dev.panopticon.core.cluster.Veto")) {
       for (Object rule : Class.forName(type).getEnumConstants()) {
-        COUNTS.put((Enum<?>) rule, new Counts());
+        COUNTS.put((Enum<?>) rule, new Counts((Enum<?>) rule));
       }
     }
   }
@@ -93,36 +163,27 @@ class BlameCountsIT {
                 .withDeadline(Duration.ofMinutes(5))
                 .withHistoryDeadline(Duration.ofMinutes(5))) {
       Cluster rules = RecordedDaysIT.draft(lane.day(), calm, source, folder);
-      CachedLane recording = new CachedLane(lane, calm, source);
-      Map<Enum<?>, Set<Event>> uses = new HashMap<>();
-      Map<Event, Outcome> usual = outcomes(lane, noteUses(lane, recording, rules, uses));
+      Trial trial = new Trial(new CachedLane(lane, calm, source), rules);
+      Map<Event, Outcome> usual = outcomes(lane, trial.usual);
       assertThat(usual).isNotEmpty();
+      lane.events()
+          .forEach(one -> System.out.printf("%s/%s: %s%n", lane.day(), one.id(), usual.get(one)));
 
-      for (Enum<?> rule : uses.keySet()) {
-        Cluster without = withTrial(rules, Set.of(rule), used -> {});
-        Map<Event, Outcome> changed = outcomes(lane, recording.watch(without, round -> {}));
+      for (Enum<?> rule : COUNTS.keySet()) {
+        List<Round> uses = trial.roundsThatUse(rule);
+        if (uses.isEmpty()) {
+          continue;
+        }
+        Map<Event, Outcome> changed = outcomes(lane, trial.without(rule));
         for (Event event : lane.events()) {
           String id = lane.day() + "/" + event.id();
-          if (uses.get(rule).contains(event)) {
+          if (uses.stream().anyMatch(round -> isDuring(event, round))) {
             countUse(COUNTS.get(rule), id, usual.get(event));
           }
           countChange(COUNTS.get(rule), id, usual.get(event), changed.get(event));
         }
       }
     }
-  }
-
-  private static List<Round> noteUses(
-      RecordedLane lane, CachedLane recording, Cluster rules, Map<Enum<?>, Set<Event>> uses)
-      throws ReflectiveOperationException {
-    Set<Enum<?>> inRound = new HashSet<>();
-    return recording.watch(
-        withTrial(rules, Set.of(), inRound::add),
-        round -> {
-          List<Event> now = lane.events().stream().filter(one -> isDuring(one, round)).toList();
-          inRound.forEach(rule -> uses.computeIfAbsent(rule, first -> new HashSet<>()).addAll(now));
-          inRound.clear();
-        });
   }
 
   private static void countUse(Counts counts, String id, Outcome usual) {
@@ -138,6 +199,9 @@ class BlameCountsIT {
       (usual.isRight() ? counts.worseWithout : counts.betterWithout).add(id);
     } else if (!usual.equals(without)) {
       counts.otherMessages.add(id);
+    }
+    if (!usual.equals(without)) {
+      System.out.printf("%s without %s: %s -> %s%n", id, counts.title, usual, without);
     }
   }
 

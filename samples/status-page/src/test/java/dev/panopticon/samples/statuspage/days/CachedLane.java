@@ -37,7 +37,10 @@ final class CachedLane implements SampleSource {
     this.replay = source.range(first, Instant.ofEpochSecond(lane.end()), INTERVAL);
   }
 
-  /** Returns the rounds with their changes, and passes each to a listener as soon as it is done. */
+  /**
+   * Returns the rounds with their changes. As soon as one is done, a listener gets it as it was
+   * before they were looked up.
+   */
   List<Round> watch(Cluster cluster, Consumer<Round> listener) {
     StatusTracker changes = StatusTracker.create();
     List<Round> rounds = new ArrayList<>();
@@ -54,7 +57,7 @@ final class CachedLane implements SampleSource {
         tracked -> {
           Round round = changes.lookUpChanges(tracked, this, () -> false);
           rounds.add(round);
-          listener.accept(round);
+          listener.accept(tracked);
           return round;
         });
     return rounds;
