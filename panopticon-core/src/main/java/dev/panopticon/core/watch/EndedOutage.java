@@ -1,6 +1,7 @@
 package dev.panopticon.core.watch;
 
 import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.CheckStatus.Evidence;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.cluster.Component;
@@ -12,14 +13,18 @@ import dev.panopticon.core.watch.TrackerState.CheckMemory;
 import dev.panopticon.core.watch.TrackerState.Tracked;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
  * Lets quiet services, routes and instances recover before their failures have left the window.
  *
  * <p>Their long windows hold the failures of an outage for up to half an hour. A long run of
- * successes shows the repair. Once the requests of the whole service have shown it, a few successes
- * of a route or an instance are evidence enough.
+ * successes shows the repair, and so does a short one after an outage of most requests. Once the
+ * requests of the whole service have shown it, a few successes of a route or an instance are
+ * evidence enough.
  *
  * @param before the state of the previous round
  * @param part a check that may count the component's requests by route or instance
@@ -30,10 +35,47 @@ record EndedOutage(TrackerState before, Component component, Check part, Instant
 
   /** Returns whether a voter succeeds now, and its failures belong to an outage that is over. */
   boolean clears(VoterStatus voter) {
-    return recoversWithItsService(voter) || hasRunOfSuccesses(voter);
+    return recoversWithItsService(voter) || hasRunOfSuccesses(voter) || isStray(voter);
+  }
+
+  /** Returns whether a check that has just recovered fails again only because of stray failures. */
+  boolean failsByStrays(CheckStatus measured) {
+    if (measured.rating().isHealthy() || !hasJustRecovered()) {
+      return false;
+    }
+    List<VoterStatus> failing =
+        measured.voters().stream().filter(voter -> !voter.rating().isHealthy()).toList();
+    return !failing.isEmpty() && failing.stream().allMatch(this::isStray);
+  }
+
+  /** While five minutes still hold an outage, a single new failure would bring all of it back. */
+  private boolean isStray(VoterStatus voter) {
+    return hasJustRecovered() && showsInShortWindow(voter, FailureRule::hasAtMostOneFailure);
+  }
+
+  private boolean hasJustRecovered() {
+    Tracked own = before.subjects().get(subject(part));
+    return own != null
+        && own.standing().rating().isHealthy()
+        && own.before().filter(was -> was.rating() != Rating.UNKNOWN).isPresent()
+        && at.isBefore(own.standing().since().plus(Window.MEDIUM.length()));
+  }
+
+  /** Asks the rule about a voter that is otherwise rated by its last five minutes. */
+  private boolean showsInShortWindow(
+      VoterStatus voter, BiPredicate<FailureRule, Map<String, Double>> finding) {
+    return Window.ofQuietVoter(voter.values()).equals(Window.MEDIUM.length())
+        && part.requests()
+            .filter(
+                rated ->
+                    rated.rule() instanceof FailureRule rule && finding.test(rule, voter.values()))
+            .isPresent();
   }
 
   private boolean hasRunOfSuccesses(VoterStatus voter) {
+    if (showsInShortWindow(voter, FailureRule::haveFailuresJustStopped)) {
+      return true;
+    }
     return Window.ofQuietVoter(voter.values()).equals(Window.LONG.length())
         && ownFault()
             .anyMatch(

@@ -274,10 +274,9 @@ final class TrackerStep {
     Subject subject = Subject.check(component.id(), raw.check().id());
     CheckMemory memory = before.checks().get(subject);
     Tracked tracked = before.subjects().get(subject);
+    EndedOutage outage = new EndedOutage(before, component, raw.check(), at);
     CheckStatus voted =
-        memory == null || tracked == null
-            ? raw
-            : LastVotes.apply(raw, memory, at, new EndedOutage(before, component, raw.check(), at));
+        memory == null || tracked == null ? raw : LastVotes.apply(raw, memory, at, outage);
     LostSamples.Result seen =
         new LostSamples(voted, new CheckSamples(component, raw.check(), snapshot, targets))
             .after(origins(memory, raw.check()), rating(tracked));
@@ -297,7 +296,8 @@ final class TrackerStep {
               memory,
               measured,
               at,
-              aftermath.holds(component, measured, memory, checks),
+              aftermath.holds(component, measured, memory, checks)
+                  || outage.failsByStrays(measured),
               isByShare,
               unknownUntil(tracked));
     } else if (isNew(component) && !confirmed.contains(subject)) {

@@ -34,8 +34,9 @@ class EndedOutageTest {
     "it recovers with the service,   0, 1, 0.2, 0, HEALTHY",
     "it goes on failing,             0, 1, 0.2, 1, WARNING",
     "it gets no more requests,       0, 1, 0,   0, WARNING",
-    "its fault is older,             1, 1, 0.2, 0, WARNING",
-    "the service as a whole worked,  0, 0, 0.2, 0, WARNING"
+    "also with only a few requests,  0, 1, 0.06, 0, HEALTHY",
+    "not if its fault is older,      1, 1, 0.06, 0, WARNING",
+    "or the whole service worked,    0, 0, 0.06, 0, WARNING"
   })
   void route_twoMinutesAfterTheRepair(
       String name,

@@ -99,6 +99,50 @@ class FailedRequestsTest {
     assertThat(median(LONG_TRIALS, seed -> alarms(failing.apply(seed).run(2 * HOUR)))).isEqualTo(1);
   }
 
+  @ParameterizedTest
+  @ValueSource(doubles = {0, 0.005})
+  void quietService_afterAnOutage_recoversSoon_andAStrayFailureRarelyUndoesThat(double usual) {
+    List<List<ClusterStatus>> recoveries =
+        IntStream.range(0, TRIALS).mapToObj(seed -> afterOutage(0.3, seed, 0.3, usual)).toList();
+
+    assertThat(median(TRIALS, seed -> secondsUntil(HEALTHY, recoveries.get(seed))))
+        .isLessThanOrEqualTo(90);
+    assertThat(recoveries).filteredOn(one -> alarms(one) > 1).hasSizeLessThanOrEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {0.3, 0.6})
+  void quietService_thatGoesOnFailingSomeRequests_doesNotRecover(double share) {
+    for (int seed = 0; seed < TRIALS; seed++) {
+      SimulatedRequests web = sound(0.25, seed).traffic(0.25, share);
+      web.run(10 * MINUTE);
+
+      assertThat(ratings(web.run(10 * MINUTE))).as("seed %d", seed).doesNotContain(HEALTHY);
+    }
+  }
+
+  @Test
+  void quietService_thatFailsAgainJustAfterItsRecovery_isCriticalAtOnce() {
+    SimulatedRequests web = sound(0.3, 1).traffic(0.3, 1);
+    web.run(3 * MINUTE);
+    assertThat(ratings(web.traffic(0.3, 0).run(2 * MINUTE))).endsWith(HEALTHY);
+
+    assertThat(secondsUntil(CRITICAL, web.traffic(0.3, 1).run(MINUTE))).isLessThanOrEqualTo(45);
+  }
+
+  @Test
+  void healthChecks_thatRemainAfterAnOutage_doNotEndItEarly() {
+    assertThat(ratings(afterOutage(3, 1, 0.25, 0)).subList(0, 12)).containsOnly(CRITICAL);
+  }
+
+  /** Returns the seven minutes that follow three minutes in which all requests fail. */
+  private static List<ClusterStatus> afterOutage(
+      double perSecond, int seed, double perSecondAfter, double failingAfter) {
+    SimulatedRequests web = sound(perSecond, seed).traffic(perSecond, 1);
+    web.run(3 * MINUTE);
+    return web.traffic(perSecondAfter, failingAfter).run(7 * MINUTE);
+  }
+
   @Test
   void outage_thenNoRequest_isCriticalUntilRequestsSucceed_alsoAfterARestart() {
     SimulatedRequests web = sound(20, 1);

@@ -63,6 +63,12 @@ public record FailureRule(
   /** A run of successes ends a fault if it is this long, and chance gives it this rarely. */
   private static final int MIN_SUCCESSES = 5;
 
+  /** The same length for a run in the short window. */
+  private static final int MIN_RECENT_SUCCESSES = Window.ENOUGH / 2;
+
+  /** The most that one request counts for in the short window, which Prometheus extrapolates. */
+  private static final double ONE_REQUEST = 1 + HALF;
+
   private static final double UNLIKELY = 0.001;
 
   @Override
@@ -197,8 +203,44 @@ public record FailureRule(
     }
     // The fault began some minutes before it was measured. Earlier requests say nothing about it.
     double part = (double) age.plus(MEDIUM.length()).toSeconds() / LONG.length().toSeconds();
-    double during = Math.max(failures, all * Math.min(1, part) - successes);
-    double share = (failures + 1) / (during + 2);
+    return isUnlikely(successes, failures, all * Math.min(1, part) - successes);
+  }
+
+  /**
+   * Returns whether the short window has only successes, and so many that this would be very
+   * unlikely if the outage before them had gone on. In the rest of the last five minutes, at least
+   * half of the requests must have failed. The successes must come at half the pace of those
+   * minutes or faster, or they may only be health checks.
+   *
+   * @param values the results of a voter's queries, by name
+   */
+  public boolean haveFailuresJustStopped(Map<String, Double> values) {
+    Window recent = Window.recent(window);
+    double successes = values.getOrDefault(recent.name(Window.REQUESTS), 0.0);
+    double all = values.getOrDefault(MEDIUM.name(Window.REQUESTS), 0.0);
+    double failures = values.getOrDefault(MEDIUM.name(Window.FAILED), 0.0);
+    return successes >= MIN_RECENT_SUCCESSES
+        && values.getOrDefault(recent.name(Window.FAILED), 0.0) <= NOTHING
+        && failures >= HALF * (all - successes)
+        && recent.perSecond(successes) >= HALF * MEDIUM.perSecond(all)
+        && isUnlikely(successes / ONE_REQUEST, failures, all - successes);
+  }
+
+  /**
+   * Returns whether the short window has at most one failure, among several successes.
+   *
+   * @param values the results of a voter's queries, by name
+   */
+  public boolean hasAtMostOneFailure(Map<String, Double> values) {
+    Window recent = Window.recent(window);
+    double failures = values.getOrDefault(recent.name(Window.FAILED), 0.0);
+    return failures <= ONE_REQUEST
+        && values.getOrDefault(recent.name(Window.REQUESTS), 0.0) - failures >= MIN_SUCCESSES;
+  }
+
+  /** Returns whether chance rarely gives a run of successes after so many failed requests. */
+  private static boolean isUnlikely(double successes, double failures, double requests) {
+    double share = (failures + 1) / (Math.max(failures, requests) + 2);
     return Math.pow(1 - share, successes) < UNLIKELY;
   }
 
