@@ -3,6 +3,7 @@ package dev.panopticon.samples.cli.status;
 import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.core.internal.message.NodeTexts;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.samples.cli.output.Colours;
@@ -61,7 +62,7 @@ final class PluginText {
 
   private static String summary(ClusterStatus status) {
     String causes =
-        status.causes().stream().map(PluginText::cause).collect(Collectors.joining(", "));
+        status.causes().stream().map(one -> cause(status, one)).collect(Collectors.joining(", "));
     return "%s: %s".formatted(status.cluster().id(), causes.isEmpty() ? healthy(status) : causes);
   }
 
@@ -74,11 +75,12 @@ final class PluginText {
     return Stream.concat(Stream.of("healthy"), maintenance).collect(Collectors.joining(", "));
   }
 
-  private static String cause(Cause cause) {
-    String gone =
-        Text.list(cause.nodes(), MAX_NODES)
-            + Text.plural(cause.nodes().size(), " is gone", " are gone");
-    Stream<String> nodes = cause.isNodes() ? Stream.of(gone) : Stream.empty();
+  private static String cause(ClusterStatus status, Cause cause) {
+    Stream<String> nodes =
+        cause.isNodes()
+            ? Stream.of(
+                NodeTexts.state(status, cause.nodes(), names -> Text.list(names, MAX_NODES)))
+            : Stream.empty();
     return Stream.concat(nodes, cause.roots().stream().map(PluginText::root))
         .collect(Collectors.joining(", "));
   }

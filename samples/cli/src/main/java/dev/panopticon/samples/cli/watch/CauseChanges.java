@@ -95,7 +95,7 @@ final class CauseChanges {
           Text.and(last.nodes())
               + " no longer"
               + Text.plural(last.nodes().size(), " counts", " count")
-              + " as gone.");
+              + " as lost.");
     }
     Optional<Rating> now = status.component(id).map(ComponentStatus::rating);
     if (now.isEmpty()) {

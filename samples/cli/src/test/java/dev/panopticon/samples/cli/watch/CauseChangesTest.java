@@ -74,7 +74,7 @@ class CauseChangesTest {
             line ->
                 assertThat(line)
                     .startsWith("00 WARNING. n3 is gone, with an instance of db, mail."),
-            line -> assertThat(line).isEqualTo("01 HEALTHY. n3 no longer counts as gone."));
+            line -> assertThat(line).isEqualTo("01 HEALTHY. n3 no longer counts as lost."));
   }
 
   @Test

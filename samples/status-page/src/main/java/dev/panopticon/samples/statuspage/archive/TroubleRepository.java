@@ -166,7 +166,7 @@ public final class TroubleRepository {
         lost.stream().filter(node -> !before.containsKey(new Key(NODES, node))).toList();
     for (Cause cause : summary.causes()) {
       if (cause.isNodes() && !gone.isEmpty()) {
-        addNews(Cause.NODES, at, cause.rating(), Words.nodesAre(gone, "gone"));
+        addNews(Cause.NODES, at, cause.rating(), summary.state(gone));
       }
     }
   }

@@ -7,6 +7,7 @@ import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.cluster.StatusSummary;
 import dev.panopticon.core.insight.LostNode;
+import dev.panopticon.core.internal.message.NodeTexts;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Votes;
@@ -146,12 +147,17 @@ public final class Summary {
   /** Returns a cause in a few words, such as {@code node3 is gone}. */
   public String headline(Cause cause) {
     if (cause.isNodes()) {
-      return Words.nodesAre(cause.nodes(), "gone");
+      return state(cause.nodes());
     }
     return status
         .component(cause.id())
         .map(ComponentText::headline)
         .orElseGet(() -> hasChecks(status) ? source + sourceFault() : "nothing is checked");
+  }
+
+  /** Returns what has happened to some lost nodes, such as {@code 2 nodes are NotReady}. */
+  public String state(List<String> lost) {
+    return NodeTexts.state(status, lost, Words::nodes);
   }
 
   /** Returns the evidence for a cause, and what changed before it. */
@@ -164,7 +170,9 @@ public final class Summary {
     if (cause.isSource()) {
       return Words.capital(cause.roots().get(0).reasons().get(0)) + ".";
     }
-    return cause.isNodes() ? whoAnswers(cause.nodes()) : cause.sentence();
+    return cause.isNodes() && !NodeTexts.doesAnyAnswer(status, cause.nodes())
+        ? whoAnswers(cause.nodes())
+        : cause.sentence();
   }
 
   /** Returns why something is listed as a cause, in one sentence. */

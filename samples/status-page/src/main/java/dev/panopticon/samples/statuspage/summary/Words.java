@@ -13,7 +13,12 @@ public final class Words {
 
   /** Returns {@code node3 is gone} or {@code 2 nodes are gone}. */
   public static String nodesAre(List<String> nodes, String state) {
-    return (nodes.size() == 1 ? nodes.get(0) + " is " : nodes.size() + " nodes are ") + state;
+    return nodes(nodes) + Text.plural(nodes.size(), " is ", " are ") + state;
+  }
+
+  /** Returns the name of one node, or the number of several. */
+  static String nodes(List<String> nodes) {
+    return nodes.size() == 1 ? nodes.get(0) : nodes.size() + " nodes";
   }
 
   /** Returns {@code is critical} or {@code has a warning}, for this number of subjects. */

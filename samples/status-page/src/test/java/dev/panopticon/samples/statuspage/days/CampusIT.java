@@ -14,6 +14,7 @@ import dev.panopticon.prometheus.AlertDelivery;
 import dev.panopticon.prometheus.Alertmanager;
 import dev.panopticon.prometheus.PrometheusSource;
 import dev.panopticon.samples.lab.ServerProcess;
+import dev.panopticon.samples.statuspage.summary.Summary;
 import dev.panopticon.testing.Generation;
 import dev.panopticon.testing.Recordings;
 import java.net.InetAddress;
@@ -127,6 +128,16 @@ class CampusIT {
         .isNotEmpty()
         .allSatisfy(
             status -> assertThat(status.causes()).singleElement().asString().contains(words));
+  }
+
+  @Test
+  void statusPage_doesNotSayThatANodeWhichIsCutOffIsGone() {
+    Summary summary = new Summary(ROUNDS.floorEntry(at("15:10")).getValue(), "Prometheus");
+    Cause node = summary.causes().get(0);
+
+    assertThat(summary.headline(node))
+        .isEqualTo("node-3 is Ready but cut off from the pod network");
+    assertThat(summary.detail(node)).doesNotContain("Nothing on");
   }
 
   private static Instant at(String time) {
