@@ -48,9 +48,15 @@ record EndedOutage(TrackerState before, Component component, Check part, Instant
     return !failing.isEmpty() && failing.stream().allMatch(this::isStray);
   }
 
-  /** While five minutes still hold an outage, a single new failure would bring all of it back. */
+  /**
+   * While five minutes still hold an outage, a single new failure would bring all of it back. So
+   * would the end of all requests, as when the proxy that counts them stops.
+   */
   private boolean isStray(VoterStatus voter) {
-    return hasJustRecovered() && showsInShortWindow(voter, FailureRule::hasAtMostOneFailure);
+    return hasJustRecovered()
+        && (showsInShortWindow(voter, FailureRule::hasAtMostOneFailure)
+            || (part.question().names().contains(FAILED)
+                && voter.values().getOrDefault(REQUESTS, 0.0) <= FailureRule.NOTHING));
   }
 
   private boolean hasJustRecovered() {

@@ -283,8 +283,9 @@ final class TrackerStep {
     CheckStatus measured = seen.status();
     HoldTimeFilter holding;
     if (memory != null && tracked != null) {
+      boolean isOld = outage.failsByStrays(measured);
       Rating inEffect =
-          confirmed.contains(subject) ? measured.rating() : tracked.standing().rating();
+          confirmed.contains(subject) && !isOld ? measured.rating() : tracked.standing().rating();
       Aftermath aftermath = new Aftermath(before, cluster, at);
       boolean isByShare =
           !memory.streaks().isEmpty()
@@ -296,8 +297,7 @@ final class TrackerStep {
               memory,
               measured,
               at,
-              aftermath.holds(component, measured, memory, checks)
-                  || outage.failsByStrays(measured),
+              aftermath.holds(component, measured, memory, checks) || isOld,
               isByShare,
               unknownUntil(tracked));
     } else if (isNew(component) && !confirmed.contains(subject)) {
