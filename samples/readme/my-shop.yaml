@@ -1,8 +1,8 @@
 # my-shop.yaml
 panopticon: 1
 cluster: my-shop
+include: classpath:etcd.yaml       # included rules, which need the size of etcd
 parameters: { etcd_members: 3 }
-include: classpath:etcd.yaml
 components:
   shop:
     runbook: https://wiki.example.org/shop

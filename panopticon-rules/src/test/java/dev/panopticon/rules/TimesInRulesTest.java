@@ -11,6 +11,7 @@ import dev.panopticon.core.sample.Sample;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -43,9 +44,14 @@ class TimesInRulesTest {
     "1w, 604800",
     "2*1m + 1s, 121",
     "days*1d, 1209600",
-    "(1m), 60"
+    "(1m), 60",
+    "80%, 0.8",
+    "(99.9%), 0.999",
+    "50% * 1m, 30",
+    "7%4, 3",
+    "7% 4, 3"
   })
-  void duration_inACondition_isItsSeconds(String duration, double seconds) {
+  void quantity_inACondition_isItsSecondsOrItsShare(String duration, double seconds) {
     assertThat(rate("age", "value == " + duration, seconds).rating()).isEqualTo(Rating.HEALTHY);
     assertThat(rate("age", duration + " == value", seconds + 1).rating())
         .isEqualTo(Rating.CRITICAL);
@@ -59,12 +65,28 @@ class TimesInRulesTest {
           14 | value < 1.5h | invalid number '1.5h'
           14 | value < 30m1h | invalid number
           14 | value < 14days | invalid number '14days'
-          { type: number, default: 2 * 7d } | value < days | '7d' is a duration, but a plain number is expected here
+          { type: number, default: 2 * 7d } | value < days | '7d' has a unit, but a plain number is expected here
           """)
   void duration_thatIsMalformedOrHasNoPlace_isRefused(String days, String healthy, String error) {
     assertThatThrownBy(
             () -> RuleFiles.parse("site.yaml", RULES.formatted(days, "age", healthy), Map.of()))
         .hasMessageContaining(error);
+  }
+
+  @Test
+  void parameter_withAWeekAsItsDefault_isStillText() {
+    String rules =
+        """
+      panopticon: 1
+      component: part
+      parameters: { range: { default: 1w } }
+      by: whole-cluster
+      checks: { only: { query: 'jobs{range="${range}"}', healthy: value > 0 } }
+      """;
+
+    assertThat(RuleFiles.parse("part.yaml", rules, Map.of()).queries())
+        .asString()
+        .contains("\"1w\"");
   }
 
   @ParameterizedTest

@@ -61,9 +61,9 @@ public final class ExpressionCompiler {
     Optional<SyntaxTree> unused = tree(text);
   }
 
-  /** Returns whether a string can be parsed as an expression. Reports no errors. */
+  /** Returns whether a string can be parsed as the formula of a parameter. Reports no errors. */
   public boolean canRead(String text) {
-    return parse(text).isPresent();
+    return tree(text, IGNORED).filter(ExpressionCompiler::hasNoQuantity).isPresent();
   }
 
   /**
@@ -99,7 +99,7 @@ public final class ExpressionCompiler {
   public Optional<Double> constant(Scalar text, Map<String, Object> parameters) {
     Scope scope = Scope.ofParameters(parameters);
     return tree(text)
-        .filter(ExpressionCompiler::hasNoDuration)
+        .filter(ExpressionCompiler::hasNoQuantity)
         .flatMap(
             tree ->
                 numeric(tree, scope)
@@ -108,19 +108,19 @@ public final class ExpressionCompiler {
   }
 
   /** A size or a parameter has a unit of its own, such as days. */
-  private static boolean hasNoDuration(SyntaxTree tree) {
-    Optional<Token> duration =
-        tree.tokens().stream().filter(token -> token.kind() == Token.Kind.DURATION).findFirst();
-    duration.ifPresent(
+  private static boolean hasNoQuantity(SyntaxTree tree) {
+    Optional<Token> quantity =
+        tree.tokens().stream().filter(token -> token.kind() == Token.Kind.QUANTITY).findFirst();
+    quantity.ifPresent(
         token ->
             tree.errors()
                 .report(
                     Code.EXPRESSION_SYNTAX,
                     token.offset(),
                     token.text().length(),
-                    "'%s' is a duration, but a plain number is expected here"
+                    "'%s' has a unit, but a plain number is expected here"
                         .formatted(token.text())));
-    return duration.isEmpty();
+    return quantity.isEmpty();
   }
 
   /** A parameter that is NaN has no value, which is reported where it is declared. */

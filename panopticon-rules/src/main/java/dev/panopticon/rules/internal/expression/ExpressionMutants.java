@@ -1,6 +1,5 @@
 package dev.panopticon.rules.internal.expression;
 
-import dev.panopticon.core.internal.text.Durations;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,8 +43,10 @@ public final class ExpressionMutants {
   private static List<String> instead(Token token) {
     return switch (token.kind()) {
       case NUMBER -> shifted(token.text());
-      case DURATION ->
-          shifted(String.valueOf(Durations.parse(token.text()).orElseThrow().toMillis() / 1000.0));
+      case QUANTITY ->
+          token.text().endsWith("%")
+              ? shifted(token.text().replace("%", "")).stream().map(one -> one + "%").toList()
+              : shifted(String.valueOf(token.quantity()));
       case SIGN -> confused(token.text());
       case TEXT, WORD -> List.of();
     };

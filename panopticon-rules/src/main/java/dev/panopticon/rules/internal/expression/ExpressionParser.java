@@ -1,6 +1,5 @@
 package dev.panopticon.rules.internal.expression;
 
-import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.rules.internal.expression.ExpressionNode.Binary;
 import dev.panopticon.rules.internal.expression.ExpressionNode.Call;
 import dev.panopticon.rules.internal.expression.ExpressionNode.Extent;
@@ -94,7 +93,7 @@ final class ExpressionParser {
     }
     try {
       JexlNode root =
-          parser.parse(START, FEATURES, withoutDurations(text, tokens), null).jjtGetChild(0);
+          parser.parse(START, FEATURES, withoutQuantities(text, tokens), null).jjtGetChild(0);
       Converter converter = new Converter(text, tokens);
       return Optional.of(
           new SyntaxTree(text, converter.convert(root), converter.parenthesized, tokens, errors));
@@ -115,11 +114,13 @@ final class ExpressionParser {
     }
   }
 
-  /** JEXL has no durations, so a number of the same width stands in for each. */
-  private static String withoutDurations(String text, List<Token> tokens) {
+  /**
+   * JEXL has neither durations nor percentages, so a number of the same width stands in for each.
+   */
+  private static String withoutQuantities(String text, List<Token> tokens) {
     StringBuilder plain = new StringBuilder(text);
     tokens.stream()
-        .filter(token -> token.kind() == Token.Kind.DURATION)
+        .filter(token -> token.kind() == Token.Kind.QUANTITY)
         .forEach(
             token ->
                 plain.replace(
@@ -148,8 +149,8 @@ final class ExpressionParser {
       if (node instanceof ASTNumberLiteral literal) {
         Token token = tokens.get(leaf(node, true));
         double number =
-            token.kind() == Token.Kind.DURATION
-                ? Durations.parse(token.text()).orElseThrow().toMillis() / 1000.0
+            token.kind() == Token.Kind.QUANTITY
+                ? token.quantity()
                 : literal.getLiteral().doubleValue();
         return new Literal(number, extent(node));
       }

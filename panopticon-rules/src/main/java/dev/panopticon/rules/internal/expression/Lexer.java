@@ -34,6 +34,10 @@ final class Lexer {
 
   private static final Pattern DURATION = Pattern.compile("[0-9][0-9a-z]*+(?<=[a-z])(?![\\w.])");
 
+  /** Before another operand, the sign computes a remainder. */
+  private static final Pattern PERCENTAGE =
+      Pattern.compile("(0|[1-9][0-9]{0,8})(\\.[0-9]{1,9})?%(?=\\s*($|[)&|<>=*/,]|!=))");
+
   private static final Kind[] KINDS = {Kind.NUMBER, Kind.WORD, Kind.SIGN};
 
   /** Pairs that JEXL reads as one token: shifts, comments, increments and arrows. */
@@ -81,22 +85,25 @@ final class Lexer {
     while (at < text.length()) {
       if (WHITESPACE.indexOf(text.charAt(at)) >= 0) {
         at++;
-      } else if (!readString() && !readDuration() && !readToken()) {
+      } else if (!readString() && !readQuantity() && !readToken()) {
         return refuseCharacter();
       }
     }
     return hasNoDottedLabel() && hasKnownSyntax() && areWellFormed() ? tokens : List.of();
   }
 
-  private boolean readDuration() {
-    Matcher duration = DURATION.matcher(text).region(at, text.length());
-    boolean followsNumber =
-        at > 0 && (Character.isDigit(text.charAt(at - 1)) || text.charAt(at - 1) == '.');
-    if (followsNumber || !duration.lookingAt() || Durations.parse(duration.group()).isEmpty()) {
+  private boolean readQuantity() {
+    if (at > 0 && (Character.isDigit(text.charAt(at - 1)) || text.charAt(at - 1) == '.')) {
       return false;
     }
-    tokens.add(new Token(Kind.DURATION, duration.group(), at));
-    at = duration.end();
+    Matcher found = PERCENTAGE.matcher(text).region(at, text.length());
+    if (!found.lookingAt()
+        && !(found.usePattern(DURATION).lookingAt()
+            && Durations.parse(found.group()).isPresent())) {
+      return false;
+    }
+    tokens.add(new Token(Kind.QUANTITY, found.group(), at));
+    at = found.end();
     return true;
   }
 

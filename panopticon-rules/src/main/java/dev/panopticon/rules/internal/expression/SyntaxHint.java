@@ -1,7 +1,6 @@
 package dev.panopticon.rules.internal.expression;
 
 import dev.panopticon.rules.internal.expression.Token.Kind;
-import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -40,7 +39,9 @@ record SyntaxHint(String message, int offset, int length, String instead) {
     if (COMPARISONS.contains(at.text()) && index == 0) {
       return at("the left side of the comparison is missing", at, "value " + at.text());
     }
-    return isLast && at.kind() == Kind.SIGN ? end(tokens, at) : middle(tokens, index);
+    return isLast && at.kind() == Kind.SIGN
+        ? at("unexpected end of the expression after '" + at.text() + "'", at, "")
+        : middle(tokens, index);
   }
 
   static SyntaxHint spanning(Token first, Token last, String message, String instead) {
@@ -58,19 +59,6 @@ record SyntaxHint(String message, int offset, int length, String instead) {
         "comparisons cannot be chained; join them with &&",
         tokens.get(index),
         isAlone ? "&& %s %s".formatted(tokens.get(index - 1).text(), sign) : "");
-  }
-
-  private static SyntaxHint end(List<Token> tokens, Token last) {
-    Token before = tokens.get(Math.max(0, tokens.size() - 2));
-    if (last.is("%") && before.kind() == Kind.NUMBER && touches(before, last)) {
-      String share = new BigDecimal(before.text()).movePointLeft(2).toPlainString();
-      return new SyntaxHint(
-          "'%' computes a remainder; write a percentage as a number like " + share,
-          before.offset(),
-          before.text().length() + 1,
-          share);
-    }
-    return at("unexpected end of the expression after '" + last.text() + "'", last, "");
   }
 
   /** Returns the hint for a comma between two numbers that does not separate arguments. */

@@ -1,9 +1,11 @@
 package dev.panopticon.rules.internal.expression;
 
+import dev.panopticon.core.internal.text.Durations;
+import java.math.BigDecimal;
 import java.util.List;
 
 /**
- * A token of an expression: a number, a duration, a string, a word, or an operator or other
+ * A token of an expression: a number, a quantity, a string, a word, or an operator or other
  * punctuation.
  *
  * @param kind the kind of token
@@ -13,7 +15,8 @@ import java.util.List;
 record Token(Kind kind, String text, int offset) {
   enum Kind {
     NUMBER,
-    DURATION,
+    /** A duration such as {@code 14d}, or a percentage. */
+    QUANTITY,
     TEXT,
     WORD,
     SIGN
@@ -45,6 +48,13 @@ record Token(Kind kind, String text, int offset) {
       index++;
     }
     return index;
+  }
+
+  /** Returns the seconds or the share that a quantity stands for. */
+  double quantity() {
+    return text.endsWith("%")
+        ? new BigDecimal(text.substring(0, text.length() - 1)).movePointLeft(2).doubleValue()
+        : Durations.parse(text).orElseThrow().toMillis() / 1000.0;
   }
 
   /** Returns the offset after its last character. */

@@ -74,7 +74,7 @@ final class ReferenceText {
       **Durations** are written as in Prometheus: `15s`, `1m30s`, `1w` or `0`. The units are `y` (365 days), `w`
       (7 days), `d`, `h`, `m`, `s` and `ms`. Write larger units first, each at most once and with a whole number.
       A space may come before a unit. In an expression, a parameter that is a duration stands for its seconds.
-      So does a duration in a condition or a `value`, as in `value > now + 14d`.
+      So does a duration in a condition or a `value`, as in `value > now + 14d`. There, `80%` is 0.8.
 
       **Expressions** compute with IEEE doubles. They consist of numbers, `+ - * / %`, comparisons (which cannot be
       chained), `&& || !` and parentheses. They can refer to `value` or the named queries and split values of the
