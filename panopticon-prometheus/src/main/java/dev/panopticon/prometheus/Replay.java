@@ -1,26 +1,37 @@
 package dev.panopticon.prometheus;
 
+import dev.panopticon.core.internal.plan.NoData;
 import dev.panopticon.core.internal.plan.QueryAges;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.prometheus.internal.adapt.FetchSteps;
+import dev.panopticon.prometheus.internal.query.AnswerMaps;
 import dev.panopticon.prometheus.internal.query.DataHistory;
+import dev.panopticon.prometheus.internal.query.EmptyTime;
 import dev.panopticon.prometheus.internal.query.FailoverFetch;
+import dev.panopticon.prometheus.internal.query.LateSamples;
 import dev.panopticon.prometheus.internal.query.QueryRequests;
 import dev.panopticon.prometheus.internal.query.ReplayedGaps;
 import dev.panopticon.prometheus.internal.query.Steps;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.Spliterator;
+import java.util.Spliterators;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * Replays a past period as a series of snapshots, each with the query results of one instant. The
@@ -57,7 +68,8 @@ public final class Replay {
    *
    * <p>The stream is lazy. It requests the period in parts, each when the previous part is
    * consumed, so memory use does not depend on the length of the period. The {@linkplain
-   * PrometheusSource#withDeadline time limit for a fetch} applies to each part separately.
+   * PrometheusSource#withDeadline time limit for a fetch} applies to each part separately. Hours or
+   * days in which the server has no sample for these queries cost only a few requests.
    *
    * <p>Network and server failures are not thrown. If a query fails for one part, it has a failed
    * answer in every snapshot of that part, and the next part is still requested. An interrupt also
@@ -71,7 +83,9 @@ public final class Replay {
    */
   public Stream<Snapshot> snapshots(Collection<Query> queries) {
     Set<Query> distinct = new LinkedHashSet<>(List.copyOf(queries));
-    return steps.parts(STEPS_A_REQUEST).flatMap(part -> snapshots(part, distinct).stream());
+    return StreamSupport.stream(
+        Spliterators.spliteratorUnknownSize(new Reader(distinct), Spliterator.ORDERED),
+        /* parallel= */ false);
   }
 
   /**
@@ -81,6 +95,79 @@ public final class Replay {
   public Snapshot snapshot(Collection<Query> queries, Instant time) {
     Set<Query> distinct = new LinkedHashSet<>(List.copyOf(queries));
     return new Snapshot(time, fetch.merge(at(time, fetch::replayed, distinct), distinct).answers());
+  }
+
+  /** Reads one part after the other, and repeats a snapshot without data until samples resume. */
+  private final class Reader implements Iterator<Snapshot> {
+    private final Set<Query> queries;
+    private final EmptyTime emptyTime;
+    private Iterator<Snapshot> part = Collections.emptyIterator();
+
+    /** The number of steps up to the end of that part. */
+    private long read;
+
+    /** The last snapshot of that part, if it has no data and the next steps may have none too. */
+    private Optional<Snapshot> withoutData = Optional.empty();
+
+    Reader(Set<Query> queries) {
+      this.queries = queries;
+      this.emptyTime =
+          new EmptyTime(queries, steps.step(), (query, at) -> oneStep(query, at).answer(query));
+    }
+
+    @Override
+    public boolean hasNext() {
+      return part.hasNext() || read < steps.count();
+    }
+
+    @Override
+    public Snapshot next() {
+      if (!part.hasNext() && hasNext()) {
+        part = read == 0 && beginsEmpty() ? emptyBeginning() : nextPart();
+      }
+      return part.next();
+    }
+
+    private boolean beginsEmpty() {
+      return steps.count() > STEPS_A_REQUEST && emptyTime.coversDayUntil(steps.first());
+    }
+
+    private Iterator<Snapshot> emptyBeginning() {
+      Snapshot jobs = oneStep(DataHistory.JOBS, steps.first());
+      Answer noData = Answer.noData(DataHistory.cause(jobs));
+      return repeat(
+          jobs.with(AnswerMaps.of(queries, query -> noData)),
+          1 + emptyTime.stepsAfter(steps.first(), steps.count() - 1));
+    }
+
+    private Iterator<Snapshot> nextPart() {
+      Optional<Snapshot> last = withoutData;
+      withoutData = Optional.empty();
+      long empty =
+          last.isEmpty() ? 0 : emptyTime.stepsAfter(steps.at(read - 1), steps.count() - read);
+      if (empty > 0) {
+        return repeat(LateSamples.asLasting(last.orElseThrow()), empty);
+      }
+      List<Snapshot> snapshots = snapshots(steps.part(read, STEPS_A_REQUEST), queries);
+      read += snapshots.size();
+      withoutData =
+          Optional.of(snapshots.get(snapshots.size() - 1))
+              .filter(end -> NoData.fills(end) && !LateSamples.isRefilling(end));
+      return snapshots.iterator();
+    }
+
+    private Iterator<Snapshot> repeat(Snapshot same, long count) {
+      long first = read;
+      read += count;
+      return LongStream.range(first, read)
+          .mapToObj(i -> new Snapshot(steps.at(i), same.answers(), same.remarks(), same.replicas()))
+          .iterator();
+    }
+
+    /** A range, because a server that downsamples chooses its resolution by the step. */
+    private Snapshot oneStep(Query query, Instant at) {
+      return range(new Steps(at, steps.step(), 1), Function::apply, Set.of(query)).get(0);
+    }
   }
 
   private List<Snapshot> snapshots(Steps part, Set<Query> queries) {

@@ -2,7 +2,6 @@ package dev.panopticon.core.sample;
 
 import dev.panopticon.core.internal.promql.QueryFacts;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +25,7 @@ public record Snapshot(
   /** Creates a snapshot with unmodifiable copies of the answers and remarks, in the same order. */
   public Snapshot {
     Objects.requireNonNull(at, "at");
-    answers = Collections.unmodifiableMap(new LinkedHashMap<>(answers));
+    answers = FixedAnswers.copyOf(answers);
     remarks = List.copyOf(remarks);
     Objects.requireNonNull(replicas, "replicas");
   }

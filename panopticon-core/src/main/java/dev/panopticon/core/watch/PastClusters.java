@@ -1,9 +1,12 @@
 package dev.panopticon.core.watch;
 
+import static java.time.temporal.ChronoUnit.HOURS;
+
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -51,7 +54,7 @@ final class PastClusters {
     PastClusters clusters = new PastClusters(rules, single);
     Set<Query> known = queriesOfDiscovery(rules);
     if (!known.isEmpty()) {
-      past.apply(known).sequential().forEachOrdered(clusters::add);
+      StepsWithoutData.split(past.apply(known), clusters::add, clusters::addAll);
     }
     return clusters;
   }
@@ -69,6 +72,27 @@ final class PastClusters {
               return new Snapshot(Instant.EPOCH, Map.of());
             });
     return all;
+  }
+
+  /**
+   * Skips whole hours once there is no member left to forget. A discovery repeats its searches
+   * every few minutes, and these then fall on the same steps as if nothing had been skipped.
+   */
+  private void addAll(StepsWithoutData steps) {
+    Instant first = steps.time(0);
+    Instant lastHour =
+        first.plus(Duration.between(first, steps.time(steps.size() - 1)).truncatedTo(HOURS));
+    for (int i = 0; i < steps.size(); i++) {
+      if (i == 0 || !steps.time(i).isBefore(lastHour) || hasMembers()) {
+        add(steps.snapshot(i));
+      }
+    }
+  }
+
+  private boolean hasMembers() {
+    return since.lastEntry().getValue().discovery().stream()
+        .flatMap(found -> found.members().values().stream())
+        .anyMatch(members -> !members.isEmpty());
   }
 
   private void add(Snapshot step) {

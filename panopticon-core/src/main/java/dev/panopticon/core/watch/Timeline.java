@@ -121,7 +121,7 @@ public final class Timeline {
    */
   public static Timeline of(Cluster rules, Stream<Snapshot> snapshots, Duration atMost) {
     TimelineBuilder builder = new TimelineBuilder(rules, atMost, round -> round);
-    snapshots.sequential().forEachOrdered(snapshot -> builder.add(rules, snapshot));
+    builder.addAll(at -> rules, snapshots);
     return builder.timeline();
   }
 
@@ -143,7 +143,7 @@ public final class Timeline {
    */
   public static Timeline discovering(
       Cluster rules, Function<Collection<Query>, Stream<Snapshot>> past, Duration atMost) {
-    return discovering(rules, past, atMost, round -> {});
+    return revising(rules, past, atMost, round -> round);
   }
 
   /**
@@ -170,20 +170,25 @@ public final class Timeline {
       BiFunction<Collection<Query>, Instant, Snapshot> single,
       Duration atMost,
       Consumer<Round> listener) {
-    return revising(
-        rules,
-        past,
-        single,
-        atMost,
-        round -> {
-          listener.accept(round);
-          return round;
-        });
+    TimelineBuilder builder =
+        new TimelineBuilder(
+            rules,
+            atMost,
+            round -> {
+              listener.accept(round);
+              return round;
+            });
+    PastClusters clusters = PastClusters.discover(rules, past, single);
+    past.apply(clusters.queries())
+        .sequential()
+        .forEachOrdered(snapshot -> builder.add(clusters.at(snapshot.at()), snapshot));
+    return builder.timeline();
   }
 
   /**
    * Builds a timeline whose causes come from the rounds that a function returns, such as those with
-   * their changes looked up.
+   * their changes looked up. In a long time without data, the function gets only a few of the
+   * rounds in which nothing changes.
    *
    * @hidden
    */
@@ -208,9 +213,7 @@ public final class Timeline {
       UnaryOperator<Round> reviser) {
     TimelineBuilder builder = new TimelineBuilder(rules, atMost, reviser);
     PastClusters clusters = PastClusters.discover(rules, past, single);
-    past.apply(clusters.queries())
-        .sequential()
-        .forEachOrdered(snapshot -> builder.add(clusters.at(snapshot.at()), snapshot));
+    builder.addAll(clusters::at, past.apply(clusters.queries()));
     return builder.timeline();
   }
 

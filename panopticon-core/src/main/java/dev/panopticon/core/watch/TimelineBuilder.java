@@ -15,7 +15,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Builds a timeline from one snapshot after the other. Its memory grows only with the transitions.
@@ -28,8 +30,11 @@ final class TimelineBuilder {
   private final Map<Subject, CourseBuilder> builders = new LinkedHashMap<>();
   private final ClusterIncidents ofCluster = new ClusterIncidents();
   private Optional<Instant> first = Optional.empty();
+  private Optional<Instant> last = Optional.empty();
   private TrackerState state = TrackerState.empty();
   private Duration unseen = Duration.ZERO;
+  private Duration seenSinceRound = Duration.ZERO;
+  private Duration unseenSinceRound = Duration.ZERO;
   private long snapshots;
   private long ignored;
 
@@ -43,23 +48,79 @@ final class TimelineBuilder {
     this.reviser = reviser;
   }
 
+  /** Adds the snapshots of a period, each with the cluster of its time. */
+  void addAll(Function<Instant, Cluster> clusters, Stream<Snapshot> past) {
+    StepsWithoutData.split(
+        past, one -> add(clusters.apply(one.at()), one), steps -> add(clusters, steps));
+  }
+
   void add(Cluster cluster, Snapshot snapshot) {
     Optional<Round> round = state.step(cluster, snapshot);
     if (round.isEmpty()) {
       ignored++;
       return;
     }
-    Instant at = snapshot.at();
-    state.at().ifPresent(last -> pass(Duration.between(last, at)));
+    add(round.get());
+  }
+
+  /**
+   * Adds steps without data, and rates only those that can change anything. The jumps between rated
+   * steps double while the state stays the same. A jump that changes it is taken back and halved,
+   * so hold times and incidents end at the same step as if each had been rated.
+   */
+  private void add(Function<Instant, Cluster> clusters, StepsWithoutData steps) {
+    int next = 0;
+    int skipped = 0;
+    while (next < steps.size()) {
+      int index = Math.min(next + skipped, steps.size() - 1);
+      Cluster cluster = clusters.apply(steps.time(index));
+      TrackerState before = state;
+      if (index == next) {
+        add(cluster, steps.snapshot(next++));
+        skipped = isSame(before, state) ? 1 : 0;
+        continue;
+      }
+      Optional<Round> round =
+          before
+              .step(cluster, steps.snapshot(index))
+              .filter(one -> one.remarks().isEmpty() && isSame(before, one.state()));
+      if (round.isPresent()) {
+        for (; next < index; next++) {
+          skip(steps.time(next));
+        }
+        add(round.get());
+        next++;
+        skipped = Math.min(2 * skipped + 1, steps.size());
+      } else {
+        skipped = (index - next) / 2;
+      }
+    }
+  }
+
+  private static boolean isSame(TrackerState before, TrackerState after) {
+    return before.subjects().equals(after.subjects())
+        && before.checks().equals(after.checks())
+        && before.faults().equals(after.faults())
+        && before.incidents().equals(after.incidents());
+  }
+
+  private void skip(Instant at) {
+    reach(at);
+    snapshots++;
+  }
+
+  private void add(Round round) {
+    Instant at = round.status().at();
+    reach(at);
+    builders.values().forEach(builder -> builder.pass(seenSinceRound, unseenSinceRound));
+    seenSinceRound = Duration.ZERO;
+    unseenSinceRound = Duration.ZERO;
     first = first.or(() -> Optional.of(at));
-    Round revised = reviser.apply(round.get());
+    Round revised = reviser.apply(round);
     state = revised.state();
     snapshots++;
     ofCluster.add(revised, unseen);
-    round
-        .get()
-        .transitions()
-        .forEach(transition -> transitions.add(new History.Entry(at, transition)));
+    round.transitions().forEach(transition -> transitions.add(new History.Entry(at, transition)));
     state
         .subjects()
         .forEach(
@@ -75,10 +136,13 @@ final class TimelineBuilder {
         });
   }
 
-  private void pass(Duration passed) {
+  private void reach(Instant at) {
+    Duration passed = Duration.between(last.orElse(at), at);
     Duration seen = passed.compareTo(atMost) > 0 ? atMost : passed;
     unseen = unseen.plus(passed.minus(seen));
-    builders.values().forEach(builder -> builder.pass(seen, passed.minus(seen)));
+    seenSinceRound = seenSinceRound.plus(seen);
+    unseenSinceRound = unseenSinceRound.plus(passed.minus(seen));
+    last = Optional.of(at);
   }
 
   Timeline timeline() {

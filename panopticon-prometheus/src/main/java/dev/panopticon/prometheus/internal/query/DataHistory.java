@@ -30,7 +30,8 @@ import java.util.function.UnaryOperator;
  * discovery, had samples within a day.
  */
 public final class DataHistory {
-  private static final Query JOBS = Query.of("group by (job) (up)");
+  /** Lists the jobs that the server has. */
+  public static final Query JOBS = Query.of("group by (job) (up)");
 
   private static final int MAX_NAMED = 5;
 
@@ -84,12 +85,14 @@ public final class DataHistory {
     }
     List<Snapshot> explained = new ArrayList<>(snapshots);
     for (int i : open.keySet()) {
-      String cause =
-          "no series of these rules within a day; the server has "
-              + jobs(found.get(i).answer(JOBS));
-      explained.set(i, snapshots.get(i).withoutData(cause));
+      explained.set(i, snapshots.get(i).withoutData(cause(found.get(i))));
     }
     return explained;
+  }
+
+  /** Returns why the queries have failed, given a snapshot with the answer to {@link #JOBS}. */
+  public static String cause(Snapshot found) {
+    return "no series of these rules within a day; the server has " + jobs(found.answer(JOBS));
   }
 
   /**
@@ -131,7 +134,7 @@ public final class DataHistory {
             .isEmpty();
   }
 
-  private static boolean isEmpty(Answer answer) {
+  static boolean isEmpty(Answer answer) {
     return answer instanceof Answer.Samples found
         && found.samples().isEmpty()
         && !found.isPartial();
@@ -146,11 +149,18 @@ public final class DataHistory {
     return jobs.isEmpty() ? "no jobs" : "the jobs " + Text.list(jobs, MAX_NAMED);
   }
 
-  /**
-   * Returns a query for each selector, the one for {@code up} first: each counts the series of a
-   * day. Returns none if a query cannot be read, as some servers know more than PromQL.
-   */
+  /** Returns a query for each selector, which counts the series of a day. */
   private static List<Query> past(Collection<Query> queries) {
+    return selectors(queries).stream()
+        .map(selector -> Query.of("count(last_over_time(" + selector + "[1d]))"))
+        .toList();
+  }
+
+  /**
+   * Returns the selectors of some queries, those of {@code up} first. Returns none if a query
+   * cannot be read, as some servers know more than PromQL.
+   */
+  static List<String> selectors(Collection<Query> queries) {
     Set<String> selectors = new LinkedHashSet<>();
     for (Query query : queries) {
       ParsedQuery parsed = QueryFacts.of(query.text()).parsed().orElse(null);
@@ -166,7 +176,6 @@ public final class DataHistory {
     }
     return selectors.stream()
         .sorted(Comparator.comparing(selector -> !QueryFacts.of(selector).isSelectorOf("up")))
-        .map(selector -> Query.of("count(last_over_time(" + selector + "[1d]))"))
         .toList();
   }
 }

@@ -97,6 +97,25 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
     return snapshot.with(answers);
   }
 
+  /** Returns whether some answers have failed because samples have only just resumed. */
+  public static boolean isRefilling(Snapshot snapshot) {
+    return snapshot.answers().values().stream().anyMatch(one -> one.gap() == Answer.Gap.REFILLING);
+  }
+
+  /** Returns a past snapshot whose failures name no age, and so stay true while its gap lasts. */
+  public static Snapshot asLasting(Snapshot snapshot) {
+    Answer lasting =
+        withoutData(
+            failure(
+                Answer.Gap.LATE,
+                LATE
+                    + "they stopped before %s; check scraping and remote write"
+                        .formatted(snapshot.at())));
+    Map<Query, Answer> answers = new LinkedHashMap<>(snapshot.answers());
+    answers.replaceAll((query, answer) -> answer.gap() == Answer.Gap.LATE ? lasting : answer);
+    return snapshot.with(answers);
+  }
+
   static Answer withoutData(Answer.Failed failed) {
     return new Answer.Failed(
         failed.cause(), Answer.Trouble.NO_DATA, /* isWrongQuery= */ false, failed.gap());
@@ -334,7 +353,7 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
     return new Answer.Samples(found.samples(), warnings, found.missing());
   }
 
-  private static Answer failure(Answer.Gap gap, String cause) {
+  private static Answer.Failed failure(Answer.Gap gap, String cause) {
     return new Answer.Failed(cause, Answer.Trouble.NO_ANSWER, /* isWrongQuery= */ false, gap);
   }
 

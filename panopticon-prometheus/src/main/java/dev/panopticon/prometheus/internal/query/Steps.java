@@ -58,8 +58,12 @@ public record Steps(Instant first, Duration step, long count) {
 
   /** Returns the same instants in parts of at most so many. */
   public Stream<Steps> parts(int most) {
-    return LongStream.rangeClosed(0, (count - 1) / most)
-        .mapToObj(part -> new Steps(at(part * most), step, Math.min(most, count - part * most)));
+    return LongStream.rangeClosed(0, (count - 1) / most).mapToObj(part -> part(part * most, most));
+  }
+
+  /** Returns some of them, from an index on. There are fewer than asked for at the end. */
+  public Steps part(long index, long most) {
+    return new Steps(at(index), step, Math.min(most, count - index));
   }
 
   /** Returns them in words. */
@@ -68,7 +72,8 @@ public record Steps(Instant first, Duration step, long count) {
     return count == 1 ? first.toString() : "%s to %s".formatted(first, last());
   }
 
-  private Instant at(long index) {
+  /** Returns the instant with an index. */
+  public Instant at(long index) {
     return first.plus(step.multipliedBy(index));
   }
 }

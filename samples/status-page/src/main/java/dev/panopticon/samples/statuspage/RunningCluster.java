@@ -66,7 +66,7 @@ final class RunningCluster implements AutoCloseable {
     archive = open(plan, shared.settings().data());
     clusters = shared.clusters();
     saveMemory();
-    replay = new PastReplay(archive, shared.settings().replay(), shared.replays());
+    replay = new PastReplay(archive, shared.settings().replay(), shared.replays(), clusters);
     events = new EventStream(() -> api().reading().status().print(), shared.places());
     quickEvents = new EventStream(() -> api().reading().quickStatus().print(), shared.places());
     alerts =

@@ -8,6 +8,7 @@ import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.StatusTracker;
 import dev.panopticon.core.watch.Timeline;
 import dev.panopticon.prometheus.PrometheusSource;
+import dev.panopticon.prometheus.Replay;
 import dev.panopticon.prometheus.internal.alerting.NotificationCount;
 import dev.panopticon.samples.cli.input.OutputFormat;
 import dev.panopticon.samples.cli.input.QueryOptions;
@@ -214,17 +215,13 @@ public final class ReplayCommand implements Callable<Integer> {
       Instant first,
       Instant last,
       Consumer<Round> listener) {
-    try (ProgressBar progress = ProgressBar.of(shell, "Replaying " + cluster.id(), first, last)) {
-      progress.reach(first);
+    Replay period = prometheus.range(first, last, step);
+    try (ReplayProgress progress = new ReplayProgress(shell, cluster, first, last, this::note)) {
       StatusTracker changes = StatusTracker.create();
       return Timeline.revising(
           cluster,
-          queries ->
-              prometheus
-                  .range(first, last, step)
-                  .snapshots(queries)
-                  .peek(snapshot -> note(snapshot, progress)),
-          prometheus.range(first, last, step)::snapshot,
+          progress.following(period::snapshots),
+          period::snapshot,
           step,
           tracked -> {
             Round round = changes.lookUpChanges(tracked, past, () -> false);
@@ -234,8 +231,7 @@ public final class ReplayCommand implements Callable<Integer> {
     }
   }
 
-  private void note(Snapshot snapshot, ProgressBar progress) {
-    progress.reach(snapshot.at());
+  private void note(Snapshot snapshot) {
     StatusOptions.unanswered(snapshot)
         .ifPresentOrElse(why -> cause = cause.isEmpty() ? why : cause, () -> isAnswered.set(true));
   }
