@@ -201,13 +201,14 @@ public final class Replay {
         servers.ask(
             (server, now, limit) -> QueryRequests.range(server, part, limit), plan, queries);
     List<Instant> instants = answered(part, range.answers().values());
-    Map<Query, List<Answer>> byInstant = new LinkedHashMap<>();
-    range.answers().forEach((query, answer) -> byInstant.put(query, split(answer, part)));
+    List<Query> asked = List.copyOf(range.answers().keySet());
+    List<List<Answer>> split =
+        range.answers().values().stream().map(answer -> split(answer, part)).toList();
     List<Snapshot> snapshots = new ArrayList<>();
+    Map<Query, Answer> then = new LinkedHashMap<>(); // each snapshot makes a copy
     for (int i = 0; i < instants.size(); i++) {
-      Map<Query, Answer> then = new LinkedHashMap<>();
-      for (Map.Entry<Query, List<Answer>> answer : byInstant.entrySet()) {
-        then.put(answer.getKey(), answer.getValue().get(i));
+      for (int query = 0; query < asked.size(); query++) {
+        then.put(asked.get(query), split.get(query).get(i));
       }
       snapshots.add(new Snapshot(instants.get(i), then, range.remarks()));
     }
@@ -236,11 +237,11 @@ public final class Replay {
 
   /** Returns the part of an answer that belongs to each instant. */
   private static List<Answer> split(Answer answer, Steps part) {
-    if (!(answer instanceof Answer.Samples whole)) {
-      return part.instants().stream().map(instant -> answer).toList();
+    int count = Math.toIntExact(part.count());
+    if (!(answer instanceof Answer.Samples whole) || whole.samples().isEmpty()) {
+      return Collections.nCopies(count, answer);
     }
-    List<List<Sample>> parts = new ArrayList<>();
-    part.instants().forEach(instant -> parts.add(new ArrayList<>()));
+    List<List<Sample>> parts = Stream.<List<Sample>>generate(ArrayList::new).limit(count).toList();
     for (Sample sample : whole.samples()) {
       parts.get(part.indexOf(sample.epochMillis())).add(sample);
     }

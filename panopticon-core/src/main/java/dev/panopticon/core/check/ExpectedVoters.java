@@ -83,11 +83,9 @@ record ExpectedVoters(
   List<String> remarks(Check check, VoterSamples samples) {
     Voters rules = check.voters();
     List<String> remarks = new ArrayList<>();
-    Set<String> unexpected = new TreeSet<>(heard);
+    Set<String> unexpected = new TreeSet<>(rules.mayBeMore() ? Set.of() : heard);
     rules.names().forEach(unexpected::remove);
-    if (rules.mayBeMore()) {
-      unexpected.clear();
-    } else if (heard.size() > rules.expected()) {
+    if (!rules.mayBeMore() && heard.size() > rules.expected()) {
       remarks.add(
           "%d voters answered, %d expected%s"
               .formatted(

@@ -183,7 +183,11 @@ public final class Row {
   }
 
   void folds(List<Optional<Fold>> theirs) {
-    folds = theirs.stream().filter(Optional::isPresent).count() > 1 ? theirs : List.of();
+    int count = 0;
+    for (Optional<Fold> fold : theirs) {
+      count += fold.isPresent() ? 1 : 0;
+    }
+    folds = count > 1 ? theirs : List.of();
   }
 
   /** Returns the number of values that have a series of their own. */

@@ -87,7 +87,7 @@ final class VoterEvaluator {
     } else {
       rows.tooOld(place -> tooOld(group, place));
       columns.forEachRow(rows.row(), rows::rate);
-      columns.unpaired(check.question().names()).ifPresent(rows::unusable);
+      columns.unpaired(rows.names).ifPresent(rows::unusable);
     }
   }
 

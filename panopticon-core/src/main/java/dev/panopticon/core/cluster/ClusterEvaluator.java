@@ -27,7 +27,7 @@ final class ClusterEvaluator {
   private final boolean isHypothetical;
   private final Supplier<Nodes> nodes;
   private final RatingTable ratings;
-  private final Supplier<Diagnosis> diagnosis = new Memoized<>(this::diagnose);
+  private final Supplier<Diagnosis> diagnosis;
 
   /** What was looked up about root causes, by their ids. It only changes their descriptions. */
   private record Findings(Map<String, String> failingHosts, Map<String, FoundReason> reasons) {}
@@ -73,6 +73,21 @@ final class ClusterEvaluator {
     this.history = history;
     this.changes = changes;
     this.ratings = ratings(CheckStatus::rating);
+    this.diagnosis = new Memoized<>(this::diagnose);
+  }
+
+  /** Findings change neither ratings nor blame, so the copy shares both. */
+  private ClusterEvaluator(ClusterEvaluator same, Findings findings) {
+    this.findings = findings;
+    this.nodes = same.nodes;
+    this.isHypothetical = same.isHypothetical;
+    this.scenario = same.scenario;
+    this.cluster = same.cluster;
+    this.checks = same.checks;
+    this.history = same.history;
+    this.changes = same.changes;
+    this.ratings = same.ratings;
+    this.diagnosis = same.diagnosis;
   }
 
   ClusterEvaluator withHistory(List<Fault> faults) {
@@ -86,25 +101,11 @@ final class ClusterEvaluator {
   }
 
   ClusterEvaluator withFailingHosts(Map<String, String> found) {
-    return new ClusterEvaluator(
-        scenario,
-        checks,
-        history,
-        changes,
-        new Findings(found, findings.reasons()),
-        isHypothetical,
-        nodes);
+    return new ClusterEvaluator(this, new Findings(found, findings.reasons()));
   }
 
   ClusterEvaluator withReasons(Map<String, FoundReason> found) {
-    return new ClusterEvaluator(
-        scenario,
-        checks,
-        history,
-        changes,
-        new Findings(findings.failingHosts(), found),
-        isHypothetical,
-        nodes);
+    return new ClusterEvaluator(this, new Findings(findings.failingHosts(), found));
   }
 
   Optional<FoundReason> reason(String component) {

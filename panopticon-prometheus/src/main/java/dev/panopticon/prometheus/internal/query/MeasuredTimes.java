@@ -31,7 +31,7 @@ public final class MeasuredTimes {
 
   /** Returns the answers to these queries alone, in their order: timed ones with the times. */
   public static Snapshot merge(Snapshot answered, Collection<Query> queries) {
-    Map<Query, Answer> answers = new LinkedHashMap<>();
+    Map<Query, Answer> answers = new LinkedHashMap<>(2 * queries.size());
     for (Query query : queries) {
       Answer answer = answered.answer(query);
       answers.put(query, query.isTimed() ? merge(answer, answered.answer(of(query))) : answer);

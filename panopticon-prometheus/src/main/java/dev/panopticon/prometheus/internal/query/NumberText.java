@@ -1,6 +1,7 @@
 package dev.panopticon.prometheus.internal.query;
 
 import java.util.OptionalDouble;
+import tools.jackson.core.io.NumberInput;
 
 /** Parses numbers as the servers write them: decimal, with or without exponent, NaN, +Inf, -Inf. */
 final class NumberText {
@@ -20,7 +21,7 @@ final class NumberText {
     if (!isDecimal(text)) {
       return OptionalDouble.empty();
     }
-    double value = Double.parseDouble(text);
+    double value = NumberInput.parseDouble(text, /* useFastParser= */ true);
     return Double.isInfinite(value) ? OptionalDouble.empty() : OptionalDouble.of(value);
   }
 

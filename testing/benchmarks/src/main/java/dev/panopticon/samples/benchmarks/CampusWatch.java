@@ -11,32 +11,41 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Takes one step on the recorded campus for each line of input, and prints its result in one line.
  * The first step writes the rules as {@code init} does, and each further one is a poll.
  */
 public final class CampusWatch {
-  private static final Instant CALM = Instant.parse("2026-12-31T14:03:00Z");
+  static final Instant CALM = Instant.parse("2026-12-31T14:03:00Z");
 
   private CampusWatch() {}
 
   /**
    * Runs until its input ends.
    *
-   * @param args the address of a Prometheus with the recording
+   * @param args the address of a Prometheus with the recording, and optionally a file for the
+   *     rules. If that exists, it takes the place of {@code init}
    */
   public static void main(String[] args) throws IOException, DraftException {
-    run(URI.create(args[0]), System.out);
+    run(URI.create(args[0]), Stream.of(args).skip(1).findFirst().map(Path::of), System.out);
   }
 
-  private static void run(URI server, PrintStream out) throws IOException, DraftException {
+  private static void run(URI server, Optional<Path> file, PrintStream out)
+      throws IOException, DraftException {
     if (System.in.read() < 0) {
       return;
     }
-    String rules = init(server);
+    String rules =
+        file.filter(Files::exists).isPresent() ? Files.readString(file.get()) : init(server);
+    if (file.isPresent()) {
+      Files.writeString(file.get(), rules);
+    }
     out.println(rules.lines().toList());
     try (SimulatedWatch watch = new SimulatedWatch(load(rules), server, CALM)) {
       while (System.in.read() >= 0) {

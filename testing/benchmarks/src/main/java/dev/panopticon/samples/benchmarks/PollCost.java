@@ -60,7 +60,7 @@ public final class PollCost {
     }
   }
 
-  private static ServerProcess serveCampus(Path folder) throws IOException, InterruptedException {
+  static ServerProcess serveCampus(Path folder) throws IOException, InterruptedException {
     String unused =
         ExportCost.output(
             "tar", "-xf", RECORDING, "-C", Files.createDirectory(folder.resolve("data")));
@@ -79,11 +79,11 @@ public final class PollCost {
     for (int step = 0; step < steps; step++) {
       Set<String> outputs = new HashSet<>();
       for (int i = 0; i < builds.size(); i++) {
-        long sent = sum(REQUESTS, metrics(server));
+        long sent = requests(server);
         Duration used = server.processorTime();
         outputs.add(builds.get(i).step());
         millis[i] += (double) server.processorTime().minus(used).toMillis();
-        requests[i] += (double) (sum(REQUESTS, metrics(server)) - sent);
+        requests[i] += (double) (requests(server) - sent);
       }
       if (outputs.size() > 1) {
         throw new IllegalStateException("the builds disagree:\n" + String.join("\n", outputs));
@@ -106,6 +106,11 @@ public final class PollCost {
   private static String text(Load load) {
     return "%s requests and %s ms in Prometheus"
         .formatted(Results.number(load.requests()), Results.number(load.serverMillis()));
+  }
+
+  /** Returns the number of queries that a server has answered. */
+  static long requests(ServerProcess server) throws IOException {
+    return sum(REQUESTS, metrics(server));
   }
 
   static String metrics(ServerProcess server) throws IOException {

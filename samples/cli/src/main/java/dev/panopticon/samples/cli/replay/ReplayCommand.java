@@ -216,6 +216,7 @@ public final class ReplayCommand implements Callable<Integer> {
       Instant last,
       Consumer<Round> listener) {
     Replay period = prometheus.range(first, last, step);
+    ReadAhead lookups = new ReadAhead(new PatientHistory(prometheus), past, last, step);
     try (ReplayProgress progress = new ReplayProgress(shell, cluster, first, last, this::note)) {
       StatusTracker changes = StatusTracker.create();
       return Timeline.revising(
@@ -224,7 +225,8 @@ public final class ReplayCommand implements Callable<Integer> {
           period::snapshot,
           step,
           tracked -> {
-            Round round = changes.lookUpChanges(tracked, past, () -> false);
+            SampleSource source = lookups.advanceTo(tracked.status().at());
+            Round round = changes.lookUpChanges(tracked, source, () -> false);
             listener.accept(round);
             return round;
           });

@@ -1,0 +1,183 @@
+package dev.panopticon.samples.benchmarks;
+
+import static dev.panopticon.samples.benchmarks.Results.number;
+
+import dev.panopticon.samples.benchmarks.CostMeter.Cost;
+import dev.panopticon.samples.lab.ServerProcess;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+
+/** Compares the processor time of replays and polls with that of an earlier jar of the command. */
+public final class ReplayCost {
+  private static final Instant END = Instant.parse("2026-12-31T14:40:44Z");
+  private static final Duration WEEK = Duration.ofDays(7);
+
+  /** An earlier jar may need many minutes for an empty week. */
+  private static final Duration SHORT_GAP = Duration.ofHours(2);
+
+  private static final int WORKLOADS = 30;
+  private static final Duration SITE_PERIOD = Duration.ofHours(3);
+
+  /** The options of the launcher, for short commands and for a replay of days. */
+  private static final String SHORT_RUN = "-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5";
+
+  private static final String LONG_RUN = "-XX:CompileThresholdScaling=5";
+
+  private static final String TIMED_REPLAY =
+      """
+      cd "$0" && TIMEFORMAT='%U %S' && LC_NUMERIC=C
+      time "$1" $2 -XX:+UseSerialGC -jar "$3" replay cluster.yaml --prometheus "$4" \\
+          --from "$5" --to "$6" --step 15s --deadline 10m >out 2>&1 || { cat out; exit 1; }
+      """;
+
+  private final Path folder;
+  private final ServerProcess server;
+
+  private record Load(Cost cost, double requests) {
+    static final Load NONE = new Load(new Cost(0, 0), 0);
+
+    double millis() {
+      return cost.serverMillis() + cost.clientMillis();
+    }
+
+    Load plus(Load other, double factor) {
+      return new Load(cost.plus(other.cost.times(factor)), requests + other.requests * factor);
+    }
+
+    String text() {
+      return "%s, %s requests".formatted(cost.text(), number(requests));
+    }
+  }
+
+  /** Work of a client, which returns its own processor time in milliseconds. */
+  private interface Work {
+    double run() throws IOException, InterruptedException;
+  }
+
+  private ReplayCost(Path folder, ServerProcess server) {
+    this.folder = folder;
+    this.server = server;
+  }
+
+  /**
+   * Prints a table. Run it from the root of the repository, with Prometheus 3 on the path.
+   *
+   * @param args the earlier {@code panopticon.jar}
+   */
+  public static void main(String[] args) throws IOException, InterruptedException {
+    if (args.length != 1 || !Files.isRegularFile(Path.of(args[0]))) {
+      throw new IllegalArgumentException("give the panopticon.jar of an earlier commit");
+    }
+    run(Path.of(args[0]), System.out);
+  }
+
+  private static void run(Path earlier, PrintStream out) throws IOException, InterruptedException {
+    Results results = new Results();
+    results.section("Replays, compared with an earlier commit");
+    try (TempFolder folder = TempFolder.create();
+        ServerProcess server = PollCost.serveCampus(folder.path())) {
+      ReplayCost campus = new ReplayCost(folder.path(), server);
+      campus.comparePolls(results, earlier);
+      campus.compareReplays(results, earlier);
+    }
+    Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    try (TempFolder folder = TempFolder.create();
+        ServerProcess server =
+            SiteHistory.onKubernetes(Instrumentation.SPRING, WORKLOADS).serve(folder.path(), now)) {
+      new ReplayCost(folder.path(), server).measureSite(results, now);
+    }
+    out.print(results.text());
+  }
+
+  /** The earlier build writes the rules, so that both can read them. */
+  private void comparePolls(Results results, Path earlier)
+      throws IOException, InterruptedException {
+    List<String> arguments =
+        List.of(server.uri().toString(), folder.resolve("cluster.yaml").toString());
+    try (CheckoutJvm before = CheckoutJvm.ofJar(earlier, CampusWatch.class, arguments);
+        CheckoutJvm now = CheckoutJvm.ofJar(ColdStart.JAR, CampusWatch.class, arguments)) {
+      for (CheckoutJvm build : List.of(before, now)) {
+        String unusedRules = build.step();
+        String unusedFirstPoll = build.step();
+      }
+      Load old = Load.NONE;
+      Load current = Load.NONE;
+      for (int i = 0; i < CostMeter.STEADY_ROUNDS; i++) {
+        old = old.plus(poll(before), 1.0 / CostMeter.STEADY_ROUNDS);
+        current = current.plus(poll(now), 1.0 / CostMeter.STEADY_ROUNDS);
+      }
+      results.row("a poll of the campus, earlier", old.text());
+      results.row("a poll of the campus", current.text());
+      results.row("a poll, compared", number(current.millis() / old.millis()) + " x");
+    }
+  }
+
+  private Load poll(CheckoutJvm build) throws IOException, InterruptedException {
+    return measure(
+        () -> {
+          Duration before = build.processorTime();
+          String unused = build.step();
+          return (double) build.processorTime().minus(before).toMillis();
+        });
+  }
+
+  private void compareReplays(Results results, Path earlier)
+      throws IOException, InterruptedException {
+    Load old = replay(earlier, SHORT_RUN, CampusWatch.CALM, END);
+    Load current = replay(ColdStart.JAR, SHORT_RUN, CampusWatch.CALM, END);
+    results.row("38 minutes of the campus, earlier", old.text());
+    results.row("38 minutes of the campus", current.text());
+    results.atMost("the campus, compared", current.millis() / old.millis(), 1.0 / 3, " x");
+    Load oldWithGap = replay(earlier, SHORT_RUN, CampusWatch.CALM.minus(SHORT_GAP), END);
+    Load withWeek = replay(ColdStart.JAR, SHORT_RUN, CampusWatch.CALM.minus(WEEK), END);
+    results.row("with two hours before it, earlier", oldWithGap.text());
+    results.row("with a week before it", withWeek.text());
+    results.atMost(
+        "with a week, compared with none", withWeek.millis() / current.millis(), 2, " x");
+  }
+
+  private void measureSite(Results results, Instant now) throws IOException, InterruptedException {
+    Cost unused = new CostMeter(folder, server, 512).patientCommand("init --cluster site");
+    Instant from = now.minus(SITE_PERIOD).plus(SimulatedWatch.INTERVAL);
+    Load hours = replay(ColdStart.JAR, LONG_RUN, from, now);
+    results.row("three hours of 30 workloads", hours.text());
+    double minutes = hours.millis() * (double) WEEK.dividedBy(SITE_PERIOD) / 60_000;
+    results.atMost("a week of them, extrapolated", minutes, 10, " min");
+  }
+
+  private Load replay(Path jar, String options, Instant from, Instant to)
+      throws IOException, InterruptedException {
+    return measure(
+        () -> {
+          String[] seconds =
+              ExportCost.output(
+                      "bash",
+                      "-c",
+                      TIMED_REPLAY,
+                      folder,
+                      ColdStart.JAVA,
+                      options,
+                      jar.toAbsolutePath(),
+                      server.uri(),
+                      from,
+                      to)
+                  .split(" ", -1);
+          return 1_000 * (Double.parseDouble(seconds[0]) + Double.parseDouble(seconds[1]));
+        });
+  }
+
+  private Load measure(Work work) throws IOException, InterruptedException {
+    long sent = PollCost.requests(server);
+    Duration used = server.processorTime();
+    double clientMillis = work.run();
+    double serverMillis = (double) server.processorTime().minus(used).toMillis();
+    return new Load(
+        new Cost(serverMillis, clientMillis), (double) (PollCost.requests(server) - sent));
+  }
+}
