@@ -164,9 +164,13 @@ public final class Replay {
           .iterator();
     }
 
-    /** A range, because a server that downsamples chooses its resolution by the step. */
+    /**
+     * Sends a range, because a server that downsamples chooses its resolution by the step. The list
+     * of jobs is cheap, so a server that fails the other query still answers one.
+     */
     private Snapshot oneStep(Query query, Instant at) {
-      return range(new Steps(at, steps.step(), 1), Function::apply, Set.of(query)).get(0);
+      Set<Query> both = new LinkedHashSet<>(List.of(query, DataHistory.JOBS));
+      return range(new Steps(at, steps.step(), 1), Function::apply, both).get(0);
     }
   }
 

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 
 /**
  * Finds the steps of a replay at which a server has no sample of any series that some queries read.
- * An empty day costs one request for every 50 selectors. Only a complete, empty answer counts as
+ * An empty day costs one query for every 50 selectors. Only a complete, empty answer counts as
  * evidence, so the steps of a server that fails are read like any others.
  */
 public final class EmptyTime {

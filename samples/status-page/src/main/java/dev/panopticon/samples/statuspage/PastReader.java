@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -44,7 +45,7 @@ final class PastReader {
    * @param firstReadNanos the earliest time for a request, by {@link System#nanoTime}
    */
   PastReader(PrometheusSource server, Cluster rules, Duration interval, long firstReadNanos) {
-    this.server = server.withMaxInFlight(1).withDeadline(DEADLINE);
+    this.server = server.withMaxInFlight(1).withDeadline(DEADLINE).withHistoryDeadline(DEADLINE);
     this.rules = rules;
     this.interval = interval;
     this.nextReadNanos = firstReadNanos;
@@ -52,7 +53,11 @@ final class PastReader {
   }
 
   private Answer ask(Query query, Instant at) {
-    return server.range(at, at, STEP).snapshot(List.of(query), at).answer(query);
+    return server
+        .history(Set.of(query), at, at, STEP)
+        .findFirst()
+        .map(snapshot -> snapshot.answer(query))
+        .orElseGet(() -> Answer.failed("no server answers"));
   }
 
   /**

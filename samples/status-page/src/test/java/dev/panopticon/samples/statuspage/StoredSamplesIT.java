@@ -7,18 +7,49 @@ import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Backfill;
 import dev.panopticon.testing.Programs;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** A new page beside a real Prometheus that has a past. */
 class StoredSamplesIT {
+  private static final Pattern REQUESTS =
+      Pattern.compile("(?m)^prometheus_http_requests_total\\S*/api/v1/query\\S* (\\d+)");
+
+  private static final String KUBERNETES =
+      """
+      panopticon: 1
+      cluster: site
+      components:
+        db: { jobs: db, voters: 1 }
+        host:
+          extends: [classpath:linux-host.yaml, classpath:linux-host-trends.yaml]
+          with: { hosts: 1 }
+        kubernetes:
+          extends: [classpath:kubernetes.yaml, classpath:kubernetes-trends.yaml]
+          with: { kubernetes_servers: 1, kubernetes_nodes: 1 }
+        workloads:
+          extends: [classpath:kubernetes-workloads.yaml, classpath:kubernetes-workloads-trends.yaml]
+        coredns:
+          extends: [classpath:coredns.yaml, classpath:coredns-trends.yaml]
+          with: { coredns_instances: 1 }
+        traefik:
+          extends: [classpath:traefik.yaml, classpath:traefik-trends.yaml]
+          with: { traefik_servers: 1 }
+        prometheus:
+          extends: [classpath:prometheus.yaml, classpath:prometheus-trends.yaml]
+          with: { prometheus_servers: 1 }
+      """;
+
   @TempDir Path folder;
 
   private Path rules(String id) throws IOException {
@@ -26,6 +57,48 @@ class StoredSamplesIT {
         folder.resolve(id + ".yaml"),
         "panopticon: 1\ncluster: %1$s\ncomponents: { db: { jobs: %1$s, voters: 1 } }\n"
             .formatted(id));
+  }
+
+  @Test
+  void firstStart_onTenMinutesOfHistory_sendsAtMost2000Queries() throws Exception {
+    Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    List<String> samples = new ArrayList<>();
+    // The samples reach into the future, because they get older while the test runs.
+    for (int second = -600; second <= 300; second += 15) {
+      samples.add("up{job=\"db\",instance=\"n1:1\"} 1 " + (now.getEpochSecond() + second));
+    }
+    Backfill.write(samples, folder);
+    Path rules = Files.writeString(folder.resolve("site.yaml"), KUBERNETES);
+
+    try (ServerProcess prometheus =
+            ServerProcess.startPrometheus(Programs.require("prometheus"), "", folder);
+        RunningPage page =
+            RunningPage.command(
+                folder,
+                rules,
+                "--prometheus",
+                prometheus.uri(),
+                "--interval",
+                "5s",
+                "--deadline",
+                "1m")) {
+      JsonNode unused =
+          page.awaitJson(
+              "history?from=" + now.minusSeconds(480) + "&to=" + now.minusSeconds(60),
+              json -> !List.of("", "unseen").contains(json.at("/spans/0/rating").asString("")));
+
+      assertThat(requests(prometheus)).isBetween(100L, 2_000L);
+    }
+  }
+
+  private static long requests(ServerProcess server) throws IOException {
+    try (InputStream metrics = server.uri().resolve("/metrics").toURL().openStream()) {
+      return REQUESTS
+          .matcher(new String(metrics.readAllBytes(), StandardCharsets.UTF_8))
+          .results()
+          .mapToLong(one -> Long.parseLong(one.group(1)))
+          .sum();
+    }
   }
 
   @Test
