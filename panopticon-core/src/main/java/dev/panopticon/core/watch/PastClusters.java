@@ -3,13 +3,16 @@ package dev.panopticon.core.watch;
 import static java.time.temporal.ChronoUnit.HOURS;
 
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.internal.plan.NoData;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -25,6 +28,11 @@ final class PastClusters {
   private final BiFunction<Collection<Query>, Instant, Snapshot> single;
   private final NavigableMap<Instant, Cluster> since = new TreeMap<>();
   private final Set<Query> queries;
+
+  /** The queries of the searches at the first step. */
+  private final Set<Query> searched = new LinkedHashSet<>();
+
+  private boolean hasBegun;
 
   /** The source of a discovery at one step, whose usual queries were read in advance. */
   private record Step(Snapshot known, BiFunction<Collection<Query>, Instant, Snapshot> single)
@@ -54,7 +62,8 @@ final class PastClusters {
     PastClusters clusters = new PastClusters(rules, single);
     Set<Query> known = queriesOfDiscovery(rules);
     if (!known.isEmpty()) {
-      StepsWithoutData.split(past.apply(known), clusters::add, clusters::addAll);
+      StepsWithoutData.split(
+          past.apply(known), clusters::add, steps -> clusters.addAll(steps, past));
     }
     return clusters;
   }
@@ -75,29 +84,53 @@ final class PastClusters {
   }
 
   /**
-   * Skips whole hours once there is no member left to forget. A discovery repeats its searches
-   * every few minutes, and these then fall on the same steps as if nothing had been skipped.
+   * Skips the whole hours of an empty beginning. A discovery repeats its searches every few
+   * minutes, and these then fall on the same steps as if nothing had been skipped. A later gap is
+   * not skipped, because members are forgotten in it.
    */
-  private void addAll(StepsWithoutData steps) {
+  private void addAll(StepsWithoutData steps, Function<Collection<Query>, Stream<Snapshot>> past) {
+    boolean isBeginning = !hasBegun;
+    add(steps.snapshot(0));
     Instant first = steps.time(0);
-    Instant lastHour =
-        first.plus(Duration.between(first, steps.time(steps.size() - 1)).truncatedTo(HOURS));
-    for (int i = 0; i < steps.size(); i++) {
-      if (i == 0 || !steps.time(i).isBefore(lastHour) || hasMembers()) {
+    Instant empty =
+        isBeginning ? endOfEmptySearches(first, steps.time(steps.size() - 1), past) : first;
+    Instant resumed = first.plus(Duration.between(first, empty).truncatedTo(HOURS));
+    for (int i = 1; i < steps.size(); i++) {
+      if (!steps.time(i).isBefore(resumed)) {
         add(steps.snapshot(i));
       }
     }
   }
 
-  private boolean hasMembers() {
-    return since.lastEntry().getValue().discovery().stream()
-        .flatMap(found -> found.members().values().stream())
-        .anyMatch(members -> !members.isEmpty());
+  /** Returns the last step up to which no search can find anything, such as a job that pushes. */
+  private Instant endOfEmptySearches(
+      Instant first, Instant last, Function<Collection<Query>, Stream<Snapshot>> past) {
+    if (searched.isEmpty()) {
+      return last;
+    }
+    Instant empty = first;
+    Iterator<Snapshot> steps = past.apply(List.copyOf(searched)).iterator();
+    while (empty.isBefore(last) && steps.hasNext()) {
+      Snapshot step = steps.next();
+      if (!NoData.fills(step)) {
+        break;
+      }
+      empty = step.at();
+    }
+    return empty;
+  }
+
+  private Snapshot search(Collection<Query> asked, Instant at) {
+    if (!hasBegun) {
+      searched.addAll(asked);
+    }
+    return single.apply(asked, at);
   }
 
   private void add(Snapshot step) {
     Cluster previous = since.lastEntry().getValue();
-    Cluster found = rules.discover(new Step(step, single), previous);
+    Cluster found = rules.discover(new Step(step, this::search), previous);
+    hasBegun = true;
     if (!found.equals(previous)) {
       since.put(step.at(), found);
       queries.addAll(found.queries());

@@ -8,6 +8,7 @@ import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.Subject;
 import dev.panopticon.core.watch.Timeline;
 import dev.panopticon.prometheus.PrometheusSource;
+import dev.panopticon.prometheus.Replay;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Backfill;
@@ -78,6 +79,36 @@ class EmptyDaysIT {
               step ->
                   assertThat(skipping.get(step).answers())
                       .isSameAs(skipping.get(step + 1).answers()));
+    }
+  }
+
+  /** No target is listed at any time, so only the searches of a discovery can find this job. */
+  @Test
+  void jobThatPushes_isFoundInTimeWithoutTargets(@TempDir Path folder) throws Exception {
+    Instant first = Instant.now().truncatedTo(ChronoUnit.HOURS).minus(Duration.ofDays(1));
+    List<String> samples = new ArrayList<>();
+    for (int code : List.of(200, 500)) {
+      for (int minute = 0; minute < 40; minute++) {
+        int count = 600 * (code == 200 ? Math.min(minute, 20) : Math.max(0, minute - 20));
+        samples.add(
+            "http_requests_total{job=\"mail\",instance=\"mail:1\",code=\"%d\"} %d %d"
+                .formatted(code, count, first.getEpochSecond() + 60L * (150 + minute)));
+      }
+    }
+    Backfill.write(samples, folder);
+    String text = RULES + "ignored-jobs: []\nwarn-unrated-jobs: failing\n";
+    Cluster rules = RuleFiles.load(Files.writeString(folder.resolve("cluster.yaml"), text));
+
+    try (ServerProcess server =
+            ServerProcess.startPrometheus(Programs.require("prometheus"), "", folder);
+        PrometheusSource source =
+            PrometheusSource.at(server.uri()).withDeadline(Polling.PATIENCE)) {
+      Replay past = source.range(first, first.plus(Duration.ofHours(5)), STEP);
+
+      assertThat(
+              Timeline.revising(rules, past::snapshots, past::snapshot, STEP, round -> round)
+                  .transitions())
+          .anySatisfy(entry -> assertThat(entry.transition().toString()).contains("mail"));
     }
   }
 
