@@ -1,4 +1,4 @@
-# The panopticon command. See docs/start/installing.md.
+# The panopticon command. See docs/operate/installing.md.
 FROM docker.io/library/eclipse-temurin:25-jre
 
 # A path in this folder, or the URL of a published panopticon-cli jar.

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Follows {@code docs/start/installing.md} outside the checkout, with the README's program. */
+/** Follows {@code docs/operate/installing.md} outside the checkout, with the README's program. */
 @EnabledIfSystemProperty(
     named = "staged.version",
     matches = ".+",
@@ -140,7 +140,7 @@ class InstallingIT {
   }
 
   private static String manual(String text) throws IOException {
-    return Checkout.block("docs/start/installing.md", text);
+    return Checkout.block("docs/operate/installing.md", text);
   }
 
   private static String url() {

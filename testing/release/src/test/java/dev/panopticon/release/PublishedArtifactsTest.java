@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** What is published to Maven Central cannot be taken back, so it is what the manual lists. */
 class PublishedArtifactsTest {
-  private static final Path MANUAL = ROOT.resolve("docs/start/installing.md");
+  private static final Path MANUAL = ROOT.resolve("docs/operate/installing.md");
 
   static List<String> jars() throws IOException {
     return Checkout.find(MANUAL, "^\\| `(panopticon-[a-z-]+)` \\|");

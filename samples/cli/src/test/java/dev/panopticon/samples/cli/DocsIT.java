@@ -303,7 +303,7 @@ class DocsIT {
         "README.md",
         "docs/guide/try-it.md",
         "docs/rules/recipes.md",
-        "docs/start/many-services.md",
+        "docs/rules/many-services.md",
         "docs/rules/own-packs.md"
       })
   void ruleFiles_inAnOutage_rateAsThePageSays(String page) throws IOException {

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The shipped families, {@code init} and the docs' shop, on a real Prometheus. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FamiliesIT {
-  private static final Path PAGE = Path.of("../../docs/start/many-services.md");
+  private static final Path PAGE = Path.of("../../docs/rules/many-services.md");
   private static final Pattern FILE =
       Pattern.compile("(?ms)^```yaml\\n(# (\\S+\\.yaml)\\n.*?)^```$");
   private static final List<String> TEAMS = List.of("checkout", "search", "stock", "web", "data");

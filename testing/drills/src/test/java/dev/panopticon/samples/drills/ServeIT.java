@@ -78,7 +78,7 @@ class ServeIT {
 
       Path file = folder.resolve("cluster.yaml");
       String override =
-          documented("start/init.md", "override:", "\n```").replace("web/latency", "web/up");
+          documented("rules/init.md", "override:", "\n```").replace("web/latency", "web/up");
       Files.writeString(file, Files.readString(file) + "\n" + override + "\n");
       awaitNotification("resolved", "ClusterTrouble");
       assertThat(page.descendants()).as("what a killed command would leave behind").isEmpty();

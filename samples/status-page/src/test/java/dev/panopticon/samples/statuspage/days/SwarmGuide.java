@@ -16,7 +16,7 @@ import org.assertj.core.api.SoftAssertions;
  * Runs the manual's changes to {@code swarm-cluster.yaml} on a real swarm with Consul and Weave.
  */
 final class SwarmGuide {
-  private static final Path PAGE = Path.of("../../docs/start/docker.md");
+  private static final Path PAGE = Path.of("../../docs/concepts/docker-services.md");
 
   private SwarmGuide() {}
 
