@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The packs that count containers, on the series of each exporter, in a real Prometheus. */
@@ -65,6 +66,30 @@ class CountedContainersIT {
     assertThat(ratings.subList(15, 18)).as("a repair in %s", ratings).containsOnly(Rating.HEALTHY);
     assertThat(ratings.subList(18, 21)).as("%s", ratings).doesNotContain(Rating.CRITICAL);
     assertThat(ratings.subList(23, 27)).as("blind in %s", ratings).containsOnly(Rating.UNKNOWN);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"compose ALLOY, true", "compose V0_55, false"})
+  void init_besideKubernetes_switchesOffHealthChecks_onlyIfTheExporterMisreportsThem(
+      String engine, boolean isOff) throws Exception {
+    DockerSite site = new DockerSite(engine);
+    site.add("shop", "web", "app:1").hasHealthCheck = false;
+    site.others =
+        out -> {
+          String target = "job=kube-state-metrics,instance=state:8080";
+          out.gauge("up", target, 1);
+          for (String metric : List.of("spec_replicas", "status_replicas_available")) {
+            out.gauge("kube_deployment_" + metric, target + ",namespace=shop,deployment=cart", 1);
+          }
+        };
+    site.run(7);
+
+    try (SiteServer server = new SiteServer(site.scrapes, folder)) {
+      String rules = server.init(site.scrapes.now().minus(Scrapes.INTERVAL));
+
+      assertThat(rules).contains("classpath:containers.yaml");
+      assertThat(rules.contains("health: { enabled: false }")).as(rules).isEqualTo(isOff);
+    }
   }
 
   @Test
