@@ -14,7 +14,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.logging.LogRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -159,16 +158,17 @@ class AlertmanagerTest {
                   .start();
           AlertDelivery untold = to.start()) {
         alerts.accept(new WatchedPair().round("critical", "healthy"));
-        assertThat(logged.await("HTTP 500").getThrown()).hasMessage("the handler is broken");
+        assertThat(logged.await("HTTP 500").thrown().orElseThrow())
+            .hasMessage("the handler is broken");
         next(arrived);
         assertThat(next(arrived)).contains("\"component\":\"consul\"");
 
         untold.accept(new WatchedPair().round("critical", "healthy"));
-        LogRecord plain = logged.await("HTTP 500");
-        while (plain.getThrown() != null) {
+        Logged.Entry plain = logged.await("HTTP 500");
+        while (plain.thrown().isPresent()) {
           plain = logged.await("HTTP 500");
         }
-        assertThat(plain.getMessage())
+        assertThat(plain.message())
             .isEqualTo(
                 "Alerts were not sent: " + server.address() + " rejects the alerts, HTTP 500");
       }

@@ -204,7 +204,7 @@ class RuleWatchTest extends WatchedRules {
         RuleWatch watch =
             RuleWatch.builder(file).every(Duration.ofMillis(1)).onReload(listener).start()) {
       write("cluster.yaml", including("a.yaml", "b.yaml"));
-      assertThat(logged.await("not my day").getThrown()).hasMessage("not my day");
+      assertThat(logged.await("not my day").thrown().orElseThrow()).hasMessage("not my day");
       assertThat(ids(watch.cluster())).containsExactly("a", "b");
 
       Files.delete(file);

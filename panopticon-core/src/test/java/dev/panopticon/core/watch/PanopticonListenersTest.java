@@ -286,7 +286,7 @@ class PanopticonListenersTest extends WatchedSource {
     try (Logged logged = Logged.by(Watch.class)) {
       broken.report(new IllegalStateException("first"));
 
-      Throwable problem = logged.await("first").getThrown();
+      Throwable problem = logged.await("first").thrown().orElseThrow();
       assertThat(problem).hasMessage("first");
       assertThat(problem.getSuppressed()[0]).hasMessage("handler");
     }

@@ -1,5 +1,6 @@
 package dev.panopticon.testing;
 
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -8,9 +9,13 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
 /** Collects what is logged under the name of a class, until it is closed. */
-public final class Logged extends Handler implements AutoCloseable {
-  private final BlockingQueue<LogRecord> records = new LinkedBlockingQueue<>();
+public final class Logged implements AutoCloseable {
+  private final BlockingQueue<Entry> entries = new LinkedBlockingQueue<>();
+  private final Handler handler = new Collector();
   private final Logger logger;
+
+  /** One message, with its exception if it has one. */
+  public record Entry(String message, Optional<Throwable> thrown) {}
 
   private Logged(Logger logger) {
     this.logger = logger;
@@ -19,33 +24,38 @@ public final class Logged extends Handler implements AutoCloseable {
   /** Starts to collect. */
   public static Logged by(Class<?> type) {
     Logged logged = new Logged(Logger.getLogger(type.getName()));
-    logged.logger.addHandler(logged);
+    logged.logger.addHandler(logged.handler);
     return logged;
   }
 
-  /** Waits for the next record whose message has this text. */
-  public LogRecord await(String text) throws InterruptedException {
+  /** Waits for the next entry whose message has this text. */
+  public Entry await(String text) throws InterruptedException {
     while (true) {
-      LogRecord next = records.poll(1, TimeUnit.MINUTES);
+      Entry next = entries.poll(1, TimeUnit.MINUTES);
       if (next == null) {
         throw new AssertionError("nothing was logged with: " + text);
       }
-      if (next.getMessage().contains(text)) {
+      if (next.message().contains(text)) {
         return next;
       }
     }
   }
 
   @Override
-  public void publish(LogRecord record) {
-    records.add(record);
+  public void close() {
+    logger.removeHandler(handler);
   }
 
-  @Override
-  public void flush() {}
+  private final class Collector extends Handler {
+    @Override
+    public void publish(LogRecord logged) {
+      entries.add(new Entry(logged.getMessage(), Optional.ofNullable(logged.getThrown())));
+    }
 
-  @Override
-  public void close() {
-    logger.removeHandler(this);
+    @Override
+    public void flush() {}
+
+    @Override
+    public void close() {}
   }
 }

@@ -131,7 +131,8 @@ class HiddenCausesIT {
         });
     month.sampledEvent(
         "a tool without users crashes",
-        after(4, "an early page", one -> one.rating() != Rating.CRITICAL)
+        after(1, "an early page", one -> one.rating() != Rating.CRITICAL)
+            .and(after(3, "a late page", one -> one.rating() == Rating.CRITICAL))
             .and(causesAfter(7, "repo-server")),
         () -> site.crash(tool, 7));
     month.sampledEvent(
