@@ -66,6 +66,8 @@
             </goals>
             <configuration>
               <includes>
+                <include>dev/panopticon/core/cluster/BlameCounts*.class</include>
+                <include>dev/panopticon/core/cluster/BlameTrials*.class</include>
                 <include>dev/panopticon/core/cluster/Given.class</include>
                 <include>dev/panopticon/core/cluster/RandomClusters.class</include>
               </includes>

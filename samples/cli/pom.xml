@@ -55,6 +55,12 @@
     </dependency>
     <dependency>
       <groupId>dev.panopticon</groupId>
+      <artifactId>panopticon-core</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.panopticon</groupId>
       <artifactId>panopticon-test-support</artifactId>
       <scope>test</scope>
     </dependency>

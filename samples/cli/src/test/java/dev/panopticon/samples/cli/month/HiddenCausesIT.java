@@ -149,7 +149,9 @@ class HiddenCausesIT {
 
     try (SiteServer server = new SiteServer(site, folder)) {
       String rules = server.init(month.start());
-      return month.judge("hidden-causes", rules, server.replay(rules, month.start(), month.now()));
+      List<Seen> rounds = server.replay(rules, month.start(), month.now());
+      month.countBlameRules("hidden-causes", server, rounds);
+      return month.judge("hidden-causes", rules, rounds);
     }
   }
 

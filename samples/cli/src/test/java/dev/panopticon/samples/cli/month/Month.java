@@ -2,6 +2,8 @@ package dev.panopticon.samples.cli.month;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.core.cluster.BlameCounts;
+import dev.panopticon.core.cluster.BlameCounts.Outcome;
 import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,6 +63,38 @@ final class Month {
     // An event that takes no time is a lasting change, whose effects may come late.
     site.run(TestSize.isQuick() && minutes > 0 ? Math.min(rest, MAX_RECOVERY_MINUTES) : rest);
     events.add(new Event(nextNumber++ + ". " + title, expected, from, now()));
+  }
+
+  /** Prints what each blame rule has contributed, if the server has tried them. */
+  void countBlameRules(String name, SiteServer server, List<Seen> rounds) {
+    if (server.omissions().isEmpty()) {
+      return;
+    }
+    BlameCounts counts = new BlameCounts();
+    server
+        .omissions()
+        .forEach(
+            (rule, omission) -> {
+              for (Event event : events) {
+                boolean isUsed =
+                    event.of(rounds).stream().anyMatch(one -> omission.uses().contains(one.at()));
+                counts.add(
+                    rule,
+                    event.title(),
+                    isUsed,
+                    outcome(event, rounds),
+                    outcome(event, omission.rounds()));
+              }
+            });
+    System.out.printf("%s, %d events:%n%s%n", name, events.size(), counts.text());
+  }
+
+  private static Outcome outcome(Event event, List<Seen> rounds) {
+    List<Seen> own = event.of(rounds);
+    List<String> mistakes = event.expected().mistakes(own).toList();
+    List<List<String>> paged =
+        own.stream().filter(one -> one.pages() > 0).map(Seen::causes).toList();
+    return new Outcome(mistakes.isEmpty(), !mistakes.isEmpty(), mistakes + " " + paged);
   }
 
   /**

@@ -91,7 +91,9 @@ class ShopMonthIT {
     changedServices(month);
     try (SiteServer server = new SiteServer(site, folder)) {
       String rules = server.init(month.start());
-      return month.judge(name, rules, server.replay(rules, month.start(), month.now()));
+      List<Seen> rounds = server.replay(rules, month.start(), month.now());
+      month.countBlameRules(name, server, rounds);
+      return month.judge(name, rules, rounds);
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.panopticon.samples.cli.month;
 
+import dev.panopticon.core.cluster.BlameCounts;
+import dev.panopticon.core.cluster.BlameTrials;
 import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
@@ -26,10 +28,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** A real Prometheus with the history of a site, and the commands that a user runs against it. */
@@ -37,6 +42,34 @@ final class SiteServer implements AutoCloseable {
   private final ServerProcess server;
   private final PrometheusSource source;
   private final Path file;
+  private final Map<Enum<?>, Omission> omissions = new HashMap<>();
+
+  /** The times at which a blame rule was used, and the rounds without it. */
+  record Omission(List<Instant> uses, List<Seen> rounds) {}
+
+  /** Notes what a user sees of each round. */
+  private static final class Viewer {
+    private final List<Seen> rounds = new ArrayList<>();
+    private final NotificationCount pager = new NotificationCount();
+    private final Map<Instant, Set<String>> plain;
+
+    Viewer(Map<Instant, Set<String>> plain) {
+      this.plain = plain;
+    }
+
+    Round add(Round round) {
+      int pages = pages(pager);
+      int warnings = warnings(pager);
+      pager.accept(round);
+      rounds.add(Seen.of(round, pages(pager) - pages, warnings(pager) - warnings, plain));
+      return round;
+    }
+
+    List<Seen> addAll(List<Round> all) {
+      all.forEach(this::add);
+      return rounds;
+    }
+  }
 
   SiteServer(Site site, Path folder) throws IOException, InterruptedException {
     this(site.scrapes, folder);
@@ -114,25 +147,38 @@ final class SiteServer implements AutoCloseable {
 
   /** Rates each scrape as {@code replay} does. The end is exclusive. */
   List<Seen> replay(String rules, Instant from, Instant to) throws IOException {
-    List<Seen> rounds = new ArrayList<>();
-    NotificationCount pager = new NotificationCount();
-    StatusTracker changes = StatusTracker.create();
     Replay replay = source.range(from, to.minus(Scrapes.INTERVAL), Scrapes.INTERVAL);
     Map<Instant, Set<String>> plain = plainAlerts(replay);
-    Timeline.revising(
-        load(rules),
-        replay::snapshots,
-        replay::snapshot,
-        Scrapes.INTERVAL,
-        tracked -> {
-          Round round = changes.lookUpChanges(tracked, source, () -> false);
-          int pages = pages(pager);
-          int warnings = warnings(pager);
-          pager.accept(round);
-          rounds.add(Seen.of(round, pages(pager) - pages, warnings(pager) - warnings, plain));
-          return round;
-        });
-    return rounds;
+    BiConsumer<Cluster, UnaryOperator<Round>> watch =
+        (cluster, reviser) ->
+            Timeline.revising(
+                cluster, replay::snapshots, replay::snapshot, Scrapes.INTERVAL, reviser);
+    if (System.getProperty(BlameCounts.PROPERTY) != null) {
+      return tryBlameRules(new BlameTrials(load(rules), source, watch), plain);
+    }
+    Viewer viewer = new Viewer(plain);
+    StatusTracker changes = StatusTracker.create();
+    watch.accept(
+        load(rules), tracked -> viewer.add(changes.lookUpChanges(tracked, source, () -> false)));
+    return viewer.rounds;
+  }
+
+  private List<Seen> tryBlameRules(BlameTrials trials, Map<Instant, Set<String>> plain) {
+    List<Seen> usual = new Viewer(plain).addAll(trials.usual());
+    for (Enum<?> rule : BlameTrials.rules()) {
+      List<Instant> uses = trials.uses(rule);
+      Omission all =
+          omissions.computeIfAbsent(
+              rule, first -> new Omission(new ArrayList<>(), new ArrayList<>()));
+      all.uses().addAll(uses);
+      all.rounds().addAll(uses.isEmpty() ? usual : new Viewer(plain).addAll(trials.without(rule)));
+    }
+    return usual;
+  }
+
+  /** Returns the replays so far without each blame rule, if the counts were asked for. */
+  Map<Enum<?>, Omission> omissions() {
+    return omissions;
   }
 
   /** Passes a round for each minute to a listener. */
