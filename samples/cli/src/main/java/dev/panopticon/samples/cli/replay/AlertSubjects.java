@@ -27,6 +27,8 @@ import java.util.stream.Stream;
  * backends that the {@link Linker} has tied to it, so they decide first. It is asked for the rest.
  */
 final class AlertSubjects {
+  private static final String CONTAINER = "container";
+  private static final String COMPOSE = "container_label_com_docker_compose_";
   private static final Set<String> OF_TARGET = Set.of("job", "instance");
   private static final Set<String> OF_EXPORTER = Set.of("job", "instance", "host", "pod", "node");
   private static final List<String> POD_OWNERS = List.of("deployment", "statefulset", "daemonset");
@@ -64,6 +66,7 @@ final class AlertSubjects {
     return present(OBJECT_LABELS, alert)
         .findFirst()
         .map(label -> ofObject(label, alert))
+        .or(() -> ofContainer(alert))
         .or(() -> ofProxyHost(alert))
         .or(() -> ofTarget(alert))
         .or(() -> ofUrl(alert));
@@ -72,9 +75,42 @@ final class AlertSubjects {
   /** Different exporters may describe the same object, so the target does not matter. */
   private AlertSubject ofObject(String label, Labels alert) {
     Labels object = alert.without(OF_EXPORTER);
-    Set<String> owners = selecting(label, object);
-    return new AlertSubject(
-        alert.value(label), object, owners.isEmpty() ? linked(label, object) : owners, true);
+    Set<String> owners =
+        first(
+            Stream.of(selecting(label, object)),
+            containerNames(label, alert).map(name -> selecting("name", object.with("name", name))),
+            Stream.of(linked(label, object)));
+    return new AlertSubject(alert.value(label), object, owners, true);
+  }
+
+  /** On Kubernetes, the label {@code container} says less than the pod. */
+  private Optional<AlertSubject> ofContainer(Labels alert) {
+    return alert.value(CONTAINER).isEmpty()
+            || !alert.value("pod").isEmpty()
+            || !alert.value(Conventions.NAMESPACE_LABEL).isEmpty()
+        ? Optional.empty()
+        : Optional.of(ofObject(CONTAINER, alert));
+  }
+
+  /** Compose names the first container of a service PROJECT-SERVICE-1. */
+  private static Stream<String> containerNames(String label, Labels alert) {
+    String value = alert.value(label);
+    return switch (label) {
+      case CONTAINER, "name" -> Stream.of(value, value + "-1");
+      case COMPOSE + "service" -> Stream.of(alert.value(COMPOSE + "project") + "-" + value + "-1");
+      default -> Stream.of();
+    };
+  }
+
+  @SafeVarargs
+  private static Set<String> first(Stream<Set<String>>... ways) {
+    for (Stream<Set<String>> way : ways) {
+      Optional<Set<String>> found = way.filter(owners -> !owners.isEmpty()).findFirst();
+      if (found.isPresent()) {
+        return found.get();
+      }
+    }
+    return Set.of();
   }
 
   /** Without an instance, the label {@code host} may be a name that a proxy serves. */
@@ -91,17 +127,13 @@ final class AlertSubjects {
     Labels labels = withOwnerOfPod(alert);
     Labels workload = labels.without(OF_EXPORTER);
     Set<String> owners =
-        Stream.of(
-                present(POD_OWNERS, workload).map(label -> selecting(label, workload)),
-                present(TARGET_LABELS, labels).map(label -> selecting(label, labels)),
-                present(POD_OWNERS, workload).map(label -> linked(label, workload)),
-                present(TARGET_LABELS, labels)
-                    .filter(label -> !INSTANCE_LABELS.contains(label))
-                    .map(label -> linked(label, labels)))
-            .flatMap(found -> found)
-            .filter(found -> !found.isEmpty())
-            .findFirst()
-            .orElse(Set.of());
+        first(
+            present(POD_OWNERS, workload).map(label -> selecting(label, workload)),
+            present(TARGET_LABELS, labels).map(label -> selecting(label, labels)),
+            present(POD_OWNERS, workload).map(label -> linked(label, workload)),
+            present(TARGET_LABELS, labels)
+                .filter(label -> !INSTANCE_LABELS.contains(label))
+                .map(label -> linked(label, labels)));
     return present(TARGET_LABELS, alert)
         .findFirst()
         .map(label -> new AlertSubject(alert.value(label), labels, owners, true));

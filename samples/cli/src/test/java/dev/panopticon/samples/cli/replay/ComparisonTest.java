@@ -91,6 +91,10 @@ class ComparisonTest {
       job="cadvisor",name=~"web-.*" | job=cadvisor,instance=a:1,name=web-1 | COVERED
       job="cadvisor",name=~"web-.*" | job=cadvisor,instance=a:1,name=mail-1 | NOT_RAISED
       job="cadvisor",name=~"web-.*" | job=cadvisor,instance=a:1 | NOT_RAISED
+          name="shop-db-1" | container=shop-db | COVERED
+          name="shop-db-1" | container=shop-web | NOT_RAISED
+          name="shop-db-1" | container_label_com_docker_compose_project=shop,container_label_com_docker_compose_service=db | COVERED
+          name="shop-db-1" | container_label_com_docker_compose_project=blog,container_label_com_docker_compose_service=db | NOT_RAISED
       namespace="shop",deployment="web" | job=state,namespace=shop,deployment=web | COVERED
       namespace="shop",deployment="web" | namespace=blog,deployment=web | NOT_RAISED
       namespace="shop",deployment="web" | namespace=shop,pod=web-7d9f8b6c5d-x2x4z | COVERED
