@@ -1,7 +1,7 @@
 # my-shop.yaml
 panopticon: 1
 cluster: my-shop
-include: classpath:etcd.yaml       # included rules, which need the size of etcd
+include: classpath:etcd.yaml       # included rules, which need the number of members
 parameters: { etcd_members: 3 }
 components:
   shop:
