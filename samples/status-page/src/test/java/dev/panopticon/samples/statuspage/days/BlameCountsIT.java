@@ -5,14 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.panopticon.core.cluster.BlameCounts;
 import dev.panopticon.core.cluster.BlameCounts.Outcome;
 import dev.panopticon.core.cluster.BlameTrials;
-import dev.panopticon.core.sample.Answer;
-import dev.panopticon.core.sample.Query;
-import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.IncidentEvent.Kind;
 import dev.panopticon.core.watch.Round;
-import dev.panopticon.core.watch.Timeline;
 import dev.panopticon.prometheus.PrometheusSource;
-import dev.panopticon.prometheus.Replay;
 import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.samples.statuspage.days.EventScore.Verdict;
 import dev.panopticon.samples.statuspage.days.RecordedLane.Event;
@@ -36,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @EnabledIfSystemProperty(named = BlameCounts.PROPERTY, matches = ".*")
 class BlameCountsIT {
-  private static final Duration INTERVAL = Duration.ofSeconds(EventScore.INTERVAL_SECONDS);
+
   private static final BlameCounts COUNTS = new BlameCounts();
 
   @TempDir Path folder;
@@ -54,21 +49,12 @@ class BlameCountsIT {
             PrometheusSource.at(server.uri())
                 .withDeadline(Duration.ofMinutes(5))
                 .withHistoryDeadline(Duration.ofMinutes(5))) {
-      Replay replay = source.range(calm, Instant.ofEpochSecond(lane.end()), INTERVAL);
+
       BlameTrials trials =
           new BlameTrials(
               RecordedDaysIT.draft(lane.day(), calm, source, folder),
               source,
-              (rules, reviser) ->
-                  Timeline.revising(
-                      rules,
-                      queries ->
-                          replay
-                              .snapshots(queries)
-                              .map(one -> lane.isAway(one.at()) ? unanswered(one) : one),
-                      replay::snapshot,
-                      INTERVAL,
-                      reviser));
+              new LaneReplay(lane, calm, source)::revise);
       Map<Event, Outcome> usual = outcomes(lane, trials.usual());
       assertThat(usual).isNotEmpty();
 
@@ -105,13 +91,6 @@ class BlameCountsIT {
 
   private static boolean isDuring(Event event, Instant at) {
     return event.start() <= at.getEpochSecond() && at.getEpochSecond() < event.until();
-  }
-
-  private static Snapshot unanswered(Snapshot snapshot) {
-    Map<Query, Answer> failed = new HashMap<>(snapshot.answers());
-    failed.replaceAll(
-        (query, answer) -> new Answer.Failed("the server is away", Answer.Trouble.NO_ANSWER));
-    return snapshot.with(failed);
   }
 
   @AfterAll

@@ -269,6 +269,6 @@ class RecordedDaysIT {
 
   static List<Round> watch(
       RecordedLane lane, Cluster cluster, Instant first, PrometheusSource source) {
-    return new CachedLane(lane, first, source).watch(cluster, round -> {});
+    return new LaneReplay(lane, first, source).watch(cluster);
   }
 }
