@@ -3,9 +3,9 @@ package dev.panopticon.core.cluster;
 import dev.panopticon.core.check.About;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Ids;
-import dev.panopticon.core.evidence.ChangeKind;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Position;
+import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.internal.lazy.MappedList;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
@@ -134,7 +134,7 @@ public final class Component {
    * @hidden
    */
   @SuppressWarnings("exports") // for the other modules of Panopticon
-  public Map<ChangeKind, Query> changes() {
+  public Map<RecentChange.Kind, Query> changes() {
     return settings.changes;
   }
 
@@ -339,8 +339,8 @@ public final class Component {
      * @hidden
      */
     @SuppressWarnings("exports") // for the other modules of Panopticon
-    public Builder changes(Map<ChangeKind, Query> queries) {
-      Map<ChangeKind, Query> all = new EnumMap<>(ChangeKind.class);
+    public Builder changes(Map<RecentChange.Kind, Query> queries) {
+      Map<RecentChange.Kind, Query> all = new EnumMap<>(RecentChange.Kind.class);
       all.putAll(queries);
       all.putAll(settings.changes);
       settings.changes = Collections.unmodifiableMap(all);

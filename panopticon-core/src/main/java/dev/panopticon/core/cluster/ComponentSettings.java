@@ -1,8 +1,8 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.About;
-import dev.panopticon.core.evidence.ChangeKind;
 import dev.panopticon.core.evidence.Position;
+import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Query;
 import java.util.List;
@@ -23,7 +23,7 @@ final class ComponentSettings implements Cloneable {
   boolean pages = true;
   boolean representsMachines;
   Position position = Position.NONE;
-  Map<ChangeKind, Query> changes = Map.of();
+  Map<RecentChange.Kind, Query> changes = Map.of();
   List<Reason> reasons = List.of();
 
   ComponentSettings copy() {

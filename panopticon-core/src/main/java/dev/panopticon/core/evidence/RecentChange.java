@@ -4,23 +4,15 @@ import dev.panopticon.core.internal.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Something that changed in a component, such as its version.
+ * Something that changed in a component, such as its version. Immutable.
  *
- * @param hosts the hosts on which it was seen, as far as the series name them
- * @param from the old version; empty for other kinds
- * @param to the new version; empty for other kinds
- * @param outcome what is known of the component after it
+ * <p>It is no record, because Javadoc 17 fails on a hidden method that has a type inside one.
  */
-public record RecentChange(
-    ChangeKind kind,
-    String component,
-    Instant at,
-    List<String> hosts,
-    String from,
-    String to,
-    Outcome outcome) {
+public final class RecentChange {
   /** A change may be seen this much later than its effect, as another target may show it. */
   public static final Duration MAX_DELAY = Duration.ofSeconds(30);
 
@@ -29,10 +21,89 @@ public record RecentChange(
 
   private static final int MAX_NAME = 40;
 
+  private final Kind kind;
+  private final String component;
+  private final Instant at;
+  private final List<String> hosts;
+  private final String from;
+  private final String to;
+  private final Outcome outcome;
+
+  private RecentChange(
+      Kind kind,
+      String component,
+      Instant at,
+      List<String> hosts,
+      String from,
+      String to,
+      Outcome outcome) {
+    this.kind = kind;
+    this.component = component;
+    this.at = at;
+    this.hosts = hosts;
+    this.from = from;
+    this.to = to;
+    this.outcome = outcome;
+  }
+
   /** Creates a change of which it is not known that it was harmless. */
   public RecentChange(
-      ChangeKind kind, String component, Instant at, List<String> hosts, String from, String to) {
+      Kind kind, String component, Instant at, List<String> hosts, String from, String to) {
     this(kind, component, at, hosts, from, to, Outcome.SUSPECT);
+  }
+
+  /** Returns its kind. */
+  public Kind kind() {
+    return kind;
+  }
+
+  /** Returns the id of its component. */
+  public String component() {
+    return component;
+  }
+
+  /** Returns when it was seen. */
+  public Instant at() {
+    return at;
+  }
+
+  /** Returns the hosts on which it was seen, as far as the series name them. */
+  public List<String> hosts() {
+    return hosts;
+  }
+
+  /** Returns the old version, or an empty string for other kinds. */
+  public String from() {
+    return from;
+  }
+
+  /** Returns the new version, or an empty string for other kinds. */
+  public String to() {
+    return to;
+  }
+
+  /** Returns whether the component is known to have worked after it. */
+  public Outcome outcome() {
+    return outcome;
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof RecentChange change && values().equals(change.values());
+  }
+
+  @Override
+  public int hashCode() {
+    return values().hashCode();
+  }
+
+  @Override
+  public String toString() {
+    return values().toString();
+  }
+
+  private List<Object> values() {
+    return List.of(kind, component, at, hosts, from, to, outcome);
   }
 
   /** Returns a copy with another outcome. */
@@ -52,9 +123,26 @@ public record RecentChange(
     UNANSWERED
   }
 
+  /** The kinds of change, the most telling first. */
+  public enum Kind {
+    /** A label shows a new version. */
+    VERSION,
+    /** A deployment started other pods. */
+    ROLLOUT,
+    /** The time at which the configuration was last loaded moved. */
+    RELOAD,
+    /** The start time of a process moved. */
+    RESTART;
+
+    /** Returns its key in rule files. */
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
   /** Returns whether somebody made this change. A restart may be an effect of the fault. */
   public boolean isDeliberate() {
-    return kind != ChangeKind.RESTART;
+    return kind != Kind.RESTART;
   }
 
   /** Returns whether it happened at the right time to have caused a fault with this start. */

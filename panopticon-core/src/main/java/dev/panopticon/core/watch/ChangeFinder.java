@@ -10,7 +10,6 @@ import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.cluster.Role;
-import dev.panopticon.core.evidence.ChangeKind;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.evidence.RecentChange.Outcome;
 import dev.panopticon.core.evidence.Signs;
@@ -360,11 +359,12 @@ final class ChangeFinder {
 
   /** A rollout that brings a new version is one change, and the version says more. */
   private static boolean bringsVersion(RecentChange rollout, List<RecentChange> all) {
-    return rollout.kind() == ChangeKind.ROLLOUT
+    return rollout.kind() == RecentChange.Kind.ROLLOUT
         && all.stream()
             .filter(
                 one ->
-                    one.kind() == ChangeKind.VERSION && one.component().equals(rollout.component()))
+                    one.kind() == RecentChange.Kind.VERSION
+                        && one.component().equals(rollout.component()))
             .anyMatch(version -> version.at().isAfter(rollout.at().minus(PAUSE)));
   }
 
@@ -386,7 +386,9 @@ final class ChangeFinder {
     Instant rolledBack =
         all.stream()
             .filter(
-                one -> one.kind() == ChangeKind.VERSION && one.component().equals(best.component()))
+                one ->
+                    one.kind() == RecentChange.Kind.VERSION
+                        && one.component().equals(best.component()))
             .filter(one -> one.from().equals(best.to()))
             .map(RecentChange::at)
             .filter(best.at()::isAfter)
@@ -400,7 +402,7 @@ final class ChangeFinder {
     return new RecentChange(
         best.kind(),
         best.component(),
-        best.kind() == ChangeKind.VERSION
+        best.kind() == RecentChange.Kind.VERSION
             ? Collections.min(same.stream().map(RecentChange::at).toList())
             : best.at(),
         same.stream().flatMap(one -> one.hosts().stream()).distinct().sorted().toList(),

@@ -1,8 +1,8 @@
 package dev.panopticon.core.watch;
 
 import dev.panopticon.core.cluster.Component;
-import dev.panopticon.core.evidence.ChangeKind;
 import dev.panopticon.core.evidence.RecentChange;
+import dev.panopticon.core.evidence.RecentChange.Kind;
 import dev.panopticon.core.internal.machine.MachineNames;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.sample.Answer;
@@ -51,15 +51,15 @@ final class ChangeReader {
     return reader.found.stream().filter(change -> !reader.isPartOfStart(change)).toList();
   }
 
-  private void read(ChangeKind kind, Map<Instant, List<Sample>> steps) {
-    if (kind == ChangeKind.ROLLOUT
+  private void read(Kind kind, Map<Instant, List<Sample>> steps) {
+    if (kind == Kind.ROLLOUT
         && steps.values().stream()
             .flatMap(List::stream)
             .allMatch(sample -> sample.labels().metric().equals(REPLICA_SETS))) {
       replicaSets(steps);
       return;
     }
-    if (kind != ChangeKind.VERSION) {
+    if (kind != Kind.VERSION) {
       rises(kind, steps);
       return;
     }
@@ -110,7 +110,7 @@ final class ChangeReader {
               if (!old.isEmpty() && !old.contains(version)) {
                 found.add(
                     new RecentChange(
-                        ChangeKind.VERSION,
+                        Kind.VERSION,
                         component,
                         at,
                         hosts(sample),
@@ -174,7 +174,7 @@ final class ChangeReader {
               (namespace, sets) -> {
                 Set<String> before = lastInUse.put(namespace, sets);
                 if (before != null && !before.containsAll(sets)) {
-                  found.add(new RecentChange(ChangeKind.ROLLOUT, component, at, List.of(), "", ""));
+                  found.add(new RecentChange(Kind.ROLLOUT, component, at, List.of(), "", ""));
                 }
               });
         });
@@ -194,7 +194,7 @@ final class ChangeReader {
   }
 
   /** Finds series whose value rose. A generation that rose during a gap does not count. */
-  private void rises(ChangeKind kind, Map<Instant, List<Sample>> steps) {
+  private void rises(Kind kind, Map<Instant, List<Sample>> steps) {
     Map<Labels, Double> last = new HashMap<>();
     steps.forEach(
         (at, samples) -> {
@@ -202,13 +202,11 @@ final class ChangeReader {
             double old = last.getOrDefault(sample.labels(), 0.0);
             if (old > 0 && sample.value() > old) {
               Instant time =
-                  kind == ChangeKind.ROLLOUT
-                      ? at
-                      : Instant.ofEpochMilli((long) (sample.value() * 1000));
+                  kind == Kind.ROLLOUT ? at : Instant.ofEpochMilli((long) (sample.value() * 1000));
               found.add(new RecentChange(kind, component, time, hosts(sample), "", ""));
             }
           }
-          if (kind == ChangeKind.ROLLOUT) {
+          if (kind == Kind.ROLLOUT) {
             last.clear();
           }
           samples.forEach(sample -> last.put(sample.labels(), sample.value()));
@@ -221,10 +219,9 @@ final class ChangeReader {
   }
 
   private boolean isPartOfStart(RecentChange change) {
-    return change.kind() == ChangeKind.RELOAD
+    return change.kind() == Kind.RELOAD
         && found.stream()
-            .filter(
-                other -> other.kind() == ChangeKind.RESTART && other.hosts().equals(change.hosts()))
+            .filter(other -> other.kind() == Kind.RESTART && other.hosts().equals(change.hosts()))
             .anyMatch(
                 start -> Duration.between(start.at(), change.at()).abs().compareTo(STARTUP) <= 0);
   }

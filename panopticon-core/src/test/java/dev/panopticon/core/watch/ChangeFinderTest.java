@@ -12,7 +12,7 @@ import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.Impact;
-import dev.panopticon.core.evidence.ChangeKind;
+import dev.panopticon.core.evidence.RecentChange.Kind;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
@@ -62,9 +62,8 @@ class ChangeFinderTest {
   }
 
   private static Component.Builder component(String id) {
-    Map<ChangeKind, Query> changes = new EnumMap<>(ChangeKind.class);
-    Stream.of(ChangeKind.values())
-        .forEach(kind -> changes.put(kind, Query.of(id + " " + kind.word())));
+    Map<Kind, Query> changes = new EnumMap<>(Kind.class);
+    Stream.of(Kind.values()).forEach(kind -> changes.put(kind, Query.of(id + " " + kind.word())));
     return Component.builder(id).check(check(id + " errors").symptom().build()).changes(changes);
   }
 
@@ -119,7 +118,7 @@ class ChangeFinderTest {
     Component web =
         Component.builder("web")
             .check(errors)
-            .changes(Map.of(ChangeKind.VERSION, Query.of("web version")))
+            .changes(Map.of(Kind.VERSION, Query.of("web version")))
             .dependsOn("cache", Impact.maybe())
             .build();
     Cluster cluster = Cluster.of("shop", web, component("cache").build());

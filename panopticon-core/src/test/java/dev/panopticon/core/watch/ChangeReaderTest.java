@@ -3,7 +3,7 @@ package dev.panopticon.core.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.cluster.Component;
-import dev.panopticon.core.evidence.ChangeKind;
+import dev.panopticon.core.evidence.RecentChange.Kind;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
@@ -45,7 +45,7 @@ class ChangeReaderTest {
       }
       past.add(new Snapshot(Instant.ofEpochSecond(past.size()), Map.of(SETS, Answer.of(sets))));
     }
-    Component cart = Component.builder("cart").changes(Map.of(ChangeKind.ROLLOUT, SETS)).build();
+    Component cart = Component.builder("cart").changes(Map.of(Kind.ROLLOUT, SETS)).build();
 
     assertThat(
             ChangeReader.read(cart, "instance", Set.of(), past).stream()

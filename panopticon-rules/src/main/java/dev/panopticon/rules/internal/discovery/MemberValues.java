@@ -9,8 +9,8 @@ import dev.panopticon.core.check.Unit;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Dependency;
 import dev.panopticon.core.cluster.Reason;
-import dev.panopticon.core.evidence.ChangeKind;
 import dev.panopticon.core.evidence.Position;
+import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.internal.lazy.MappedList;
 import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.sample.Query;
@@ -259,7 +259,7 @@ final class MemberValues {
     Component old = loaded.component();
     Map<String, Check> known = new HashMap<>();
     checks.forEach(one -> known.put(one.check().id(), one.check()));
-    Map<ChangeKind, Query> changes = new HashMap<>(old.changes());
+    Map<RecentChange.Kind, Query> changes = new HashMap<>(old.changes());
     changes.replaceAll((kind, query) -> query(query));
     List<Position.Proxy> proxies =
         old.position().proxies().stream()

@@ -5,8 +5,8 @@ import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.cluster.Reason;
-import dev.panopticon.core.evidence.ChangeKind;
 import dev.panopticon.core.evidence.Position;
+import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
@@ -201,7 +201,7 @@ public record BackendChecks(
    * it is only at fault if it has just been reloaded.
    */
   private static List<Query> afterReload(List<Query> unreached, Component proxy) {
-    Query reload = proxy.changes().get(ChangeKind.RELOAD);
+    Query reload = proxy.changes().get(RecentChange.Kind.RELOAD);
     return reload == null
         ? List.of()
         : unreached.stream()
@@ -227,7 +227,7 @@ public record BackendChecks(
             up ->
                 queries.add(
                     Query.of("min_over_time(%s[%ds]) == 0".formatted(up, RESTART_SECONDS))));
-    Query start = service.changes().get(ChangeKind.RESTART);
+    Query start = service.changes().get(RecentChange.Kind.RESTART);
     if (start != null && !queries.isEmpty()) {
       queries.add(Query.of("(%s) > time() - %d".formatted(start.text(), RESTART_SECONDS)));
     }

@@ -5,7 +5,7 @@ import dev.panopticon.core.check.Ids;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Group;
 import dev.panopticon.core.cluster.Reason;
-import dev.panopticon.core.evidence.ChangeKind;
+import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.internal.promql.Matcher;
 import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Query;
@@ -111,12 +111,12 @@ final class ComponentReader {
     return component.build();
   }
 
-  private Map<ChangeKind, Query> changes(Mapping written) {
+  private Map<RecentChange.Kind, Query> changes(Mapping written) {
     MappingReader keys = context.reader(written).allowing(Level.CHANGES);
     Mapping around = inherit(source.map(), cluster, List.of());
     WhereReader where = new WhereReader(context.reader(around), context);
-    Map<ChangeKind, Query> queries = new EnumMap<>(ChangeKind.class);
-    for (ChangeKind kind : ChangeKind.values()) {
+    Map<RecentChange.Kind, Query> queries = new EnumMap<>(RecentChange.Kind.class);
+    for (RecentChange.Kind kind : RecentChange.Kind.values()) {
       keys.scalar(kind.word()).flatMap(where::query).ifPresent(query -> queries.put(kind, query));
     }
     return queries;

@@ -2,7 +2,6 @@ package dev.panopticon.samples.statuspage;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
-import dev.panopticon.core.evidence.ChangeKind;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.RecordedSamples;
@@ -131,7 +130,7 @@ public final class SimulatedShop implements AutoCloseable {
   /** Lets the next fault of a component follow a release by 40 seconds. */
   public void release(String id, String from, String to) {
     Instant at = now.minusSeconds(40);
-    changes = Map.of(id, new RecentChange(ChangeKind.VERSION, id, at, List.of(), from, to));
+    changes = Map.of(id, new RecentChange(RecentChange.Kind.VERSION, id, at, List.of(), from, to));
   }
 
   public void maintain(String component, Duration time) {
