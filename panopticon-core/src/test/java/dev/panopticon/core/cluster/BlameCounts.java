@@ -13,6 +13,9 @@ public final class BlameCounts {
 
   private final Map<List<Enum<?>>, List<String>> events = new HashMap<>();
 
+  /** Starts without any event. */
+  public BlameCounts() {}
+
   private enum Column {
     RIGHT,
     WRONG,
