@@ -106,6 +106,6 @@ class TimesInRulesTest {
     ClusterStatus status = rate(metric, healthy, value);
 
     assertThat(status.causes().get(0).sentence()).contains("(" + shown);
-    assertThat(status.explain()).contains(": " + shown + ", needs");
+    assertThat(status.explain()).contains(": %.0f, needs".formatted(value));
   }
 }

@@ -360,7 +360,10 @@ final class CheckExplanation {
     return measured(check, row.value(), limit) + (details.isEmpty() ? "" : " (" + details + ")");
   }
 
-  /** Returns a value as a time or a duration, if it is one and the unit does not show that. */
+  /**
+   * Returns a value as a time or a duration, if it is one and the unit does not show that. This is
+   * for sentences. The explanation keeps the number, which rule tests and queries can match.
+   */
   static Optional<String> asTime(Check check, double number) {
     String condition = check.bands().healthy().text();
     String metric =
@@ -379,19 +382,14 @@ final class CheckExplanation {
 
   /** Returns a number in the unit of its check; if that looks like the limit, with all digits. */
   private static String measured(Check check, double number, @Nullable String limit) {
-    return asTime(check, number)
-        .orElseGet(
-            () ->
-                check
-                    .unit()
-                    .map(
-                        unit -> {
-                          String text = unit.text(number);
-                          return limit != null && limit.endsWith(" " + text)
-                              ? unit.exact(number)
-                              : text;
-                        })
-                    .orElseGet(() -> number(number)));
+    return check
+        .unit()
+        .map(
+            unit -> {
+              String text = unit.text(number);
+              return limit != null && limit.endsWith(" " + text) ? unit.exact(number) : text;
+            })
+        .orElseGet(() -> number(number));
   }
 
   /** Returns the named numbers that a measure is computed from. */
@@ -409,21 +407,10 @@ final class CheckExplanation {
       if (isInput && (limit == null || mentions(limit, name))) {
         double number = row.number(place);
         parts.add(
-            name
-                + " = "
-                + (row.hasValue() ? input(check, name, number) : measured(check, number, limit)));
+            name + " = " + (row.hasValue() ? number(number) : measured(check, number, limit)));
       }
     }
     return String.join(", ", parts);
-  }
-
-  private static String input(Check check, String name, double number) {
-    String measure = check.question().value().map(one -> one.text()).orElse("");
-    return Stream.of(measure, check.bands().healthy().text())
-        .filter(expression -> mentions(expression, name))
-        .flatMap(expression -> Times.asTime(number, expression).stream())
-        .findFirst()
-        .orElseGet(() -> number(number));
   }
 
   /** Returns why an expression over {@code now} cannot be computed, if that is due to a time. */
