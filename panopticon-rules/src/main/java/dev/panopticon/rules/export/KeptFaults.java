@@ -11,8 +11,11 @@ import dev.panopticon.core.rating.Rating;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +32,9 @@ record KeptFaults(CheckBatch batch, List<ExportedCheck> checks) {
       rating is kept until the source is back, the number of targets changes, or the rules do. The value is
       4 * the earlier number of sources + the rating.\
       """;
+
+  /** Well below the size of an object of prometheus-operator. */
+  private static final int MAX_SHARED_CHARACTERS = 100_000;
 
   private static final List<String> TARGET = List.of(CheckSelector.JOB, "instance");
 
@@ -53,13 +59,39 @@ record KeptFaults(CheckBatch batch, List<ExportedCheck> checks) {
     if (checks.isEmpty()) {
       return List.of();
     }
-    Promql sources = CheckBatch.constants(checks, one -> one.sources().orElseThrow().count());
     List<RecordingRule> rules = new ArrayList<>();
-    rules.add(batch.rule(Series.TARGETS, targets()));
-    downTargets().ifPresent(down -> rules.add(batch.rule(Series.DOWN_TARGETS, down)));
-    rules.add(batch.rule(Series.SOURCES, sources));
+    rules.addAll(rules(Series.TARGETS, own -> Optional.of(targets(own))));
+    rules.addAll(rules(Series.DOWN_TARGETS, this::downTargets));
+    rules.addAll(rules(Series.SOURCES, own -> Optional.of(sources(own))));
     rules.add(batch.rule(Series.KEPT, kept()).withComment(batch.ruler().isInOrder() ? LEGEND : ""));
     return rules;
+  }
+
+  /** Records a metric for all components in one rule, or for each if that would be very long. */
+  private List<RecordingRule> rules(
+      String metric, Function<List<ExportedCheck>, Optional<Promql>> ofComponent) {
+    Map<String, Promql> parts = new LinkedHashMap<>();
+    CheckBatch.byComponent(checks)
+        .forEach((id, own) -> ofComponent.apply(own).ifPresent(part -> parts.put(id, part)));
+    int length =
+        parts.values().stream().mapToInt(part -> PromqlPrinter.oneLine(part).length()).sum();
+    if (length > MAX_SHARED_CHARACTERS) {
+      return parts.entrySet().stream()
+          .map(
+              one ->
+                  batch
+                      .ruler()
+                      .rule(
+                          batch.ruler().series(metric).with(COMPONENT, one.getKey()),
+                          one.getValue()))
+          .toList();
+    }
+    return parts.entrySet().stream()
+        .map(one -> one.getValue().withLabel(COMPONENT, one.getKey()))
+        .reduce(Promql::or)
+        .map(all -> batch.rule(metric, all))
+        .stream()
+        .toList();
   }
 
   /** Raises the ratings of checks to those that they keep. */
@@ -72,52 +104,38 @@ record KeptFaults(CheckBatch batch, List<ExportedCheck> checks) {
     return RatingValue.worst(List.of(ratings, kept.apply("%", RATINGS)), ID);
   }
 
-  /** Returns the number of targets of each component, whether or not they answer. */
-  private Promql targets() {
-    List<Promql> counts = new ArrayList<>();
-    CheckBatch.byComponent(checks)
-        .forEach(
-            (component, own) -> {
-              Promql count =
-                  own.stream()
-                      .flatMap(one -> one.sources().orElseThrow().targets().stream())
-                      .distinct()
-                      .reduce(Promql::or)
-                      .map(all -> call("count", all).or(vector(0)))
-                      .orElse(vector(0));
-              counts.add(count.withLabel(COMPONENT, component));
-            });
-    return union(counts);
+  /** Returns the number of a component's targets, whether or not they answer. */
+  private static Promql targets(List<ExportedCheck> own) {
+    return own.stream()
+        .flatMap(one -> one.sources().orElseThrow().targets().stream())
+        .distinct()
+        .reduce(Promql::or)
+        .map(all -> call("count", all).or(vector(0)))
+        .orElse(vector(0));
+  }
+
+  private static Promql sources(List<ExportedCheck> own) {
+    return union(
+        own.stream()
+            .map(one -> one.sources().orElseThrow().count().withLabel(Series.CHECK, one.id()))
+            .toList());
   }
 
   /**
    * Returns the targets that reported series for a check without a job, and have been down since.
    * The rule reads its own last result, because the series are soon out of reach.
    */
-  private Optional<Promql> downTargets() {
-    List<Promql> down = new ArrayList<>();
+  private Optional<Promql> downTargets(List<ExportedCheck> own) {
     Ruler ruler = batch.ruler();
-    CheckBatch.byComponent(checks)
-        .forEach(
-            (component, own) ->
-                own.stream()
-                    .flatMap(one -> one.sources().orElseThrow().untargeted().stream())
-                    .distinct()
-                    .map(series -> series.offset(step().plus(MARGIN)))
-                    .reduce(Promql::or)
-                    .map(
-                        had ->
-                            had.or(
-                                ruler
-                                    .series(Series.DOWN_TARGETS)
-                                    .with(COMPONENT, component)
-                                    .select()))
-                    .map(
-                        had ->
-                            ruler.scraped(CheckSelector.UP, "").apply("==", 0).and(on(TARGET), had))
-                    .ifPresent(
-                        all -> down.add(all.by("group", TARGET).withLabel(COMPONENT, component))));
-    return down.stream().reduce(Promql::or);
+    Promql earlier =
+        ruler.series(Series.DOWN_TARGETS).with(COMPONENT, own.get(0).componentId()).select();
+    Promql down = ruler.scraped(CheckSelector.UP, "").apply("==", 0);
+    return own.stream()
+        .flatMap(one -> one.sources().orElseThrow().untargeted().stream())
+        .distinct()
+        .map(series -> series.offset(step().plus(MARGIN)))
+        .reduce(Promql::or)
+        .map(had -> down.and(on(TARGET), had.or(earlier)).by("group", TARGET));
   }
 
   private Promql kept() {
