@@ -42,7 +42,8 @@ checks:
       unless on (instance) container_last_seen{job="${container_job}",name!=""} > time() - 90
       unless on (instance) (container_last_seen{job="${container_job}",id=~".+[.]service"} > time() - 90
       unless on (instance) container_last_seen{job="${container_job}",name="",id=~".*[0-9a-f]{64}.*"} > time() - 90)
-    exporter: connection
+    exporter: connection  # if every cAdvisor is blind, the containers are unknown instead of stopped
+    suppress: { PAN-096: it takes effect for an agent whose failed scrapes are unknown }
     by: host
     voters: 0
     healthy: value == 0

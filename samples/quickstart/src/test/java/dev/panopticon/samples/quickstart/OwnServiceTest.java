@@ -69,11 +69,15 @@ class OwnServiceTest {
     SampleSource source = SourceClocks.follow(service.source, now::get);
     assertThat(service.cluster.evaluate(source).rating()).isEqualTo(Rating.UNKNOWN);
 
-    service.served.add(100);
-    service.failed.add(failures);
-    now.set(Instant.ofEpochSecond(60));
+    Rating last = Rating.UNKNOWN;
+    for (int second = 15; second <= 60; second += 15) {
+      service.served.add(100);
+      service.failed.add(failures);
+      now.set(Instant.ofEpochSecond(second));
+      last = service.cluster.evaluate(source).rating();
+    }
 
-    assertThat(service.cluster.evaluate(source).rating()).isEqualTo(expected);
+    assertThat(last).isEqualTo(expected);
   }
 
   @ParameterizedTest
