@@ -23,7 +23,8 @@ final class AskedMetrics {
       Pattern.compile(
           "\"[^\"]*\"|\\[[^]]*]|\\$\\w*|\\b(?:or|and|unless|bool|offset|Inf|NaN|\\d\\w*)\\b"
               + "|\\b(?:by|without|on|ignoring|group_left|group_right)\\b\\s*(?:\\([^)]*\\))?"
-              + "|([a-zA-Z_][a-zA-Z0-9_]*+)(?!\\s*\\(|\\s+(?:by|without)\\b)(\\s*\\{[^}]*})?");
+              + "|([a-zA-Z_][a-zA-Z0-9_]*+)(?!\\s*\\(|\\s+(?:by|without)\\b)"
+              + "(\\s*\\{(?:\"[^\"]*\"|[^}])*+})?");
 
   private static final Pattern PARAMETER = Pattern.compile("\\$\\{[^}]*}");
 
