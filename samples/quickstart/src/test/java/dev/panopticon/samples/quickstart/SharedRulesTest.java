@@ -43,7 +43,7 @@ class SharedRulesTest {
     SampleSource source = RecordedSamples.read(samples, Instant.EPOCH);
 
     Cluster found = rules.discover(source);
-    ClusterStatus status = found.evaluate(source.fetch(found.plan()));
+    ClusterStatus status = found.evaluate(source.fetch(found.queries()));
 
     assertThat(status.ratingOf("cart")).isEqualTo(Rating.HEALTHY);
     assertThat(status.ratingOf("mail")).isEqualTo(Rating.CRITICAL);
