@@ -37,7 +37,7 @@ public record Measure(
   }
 
   /**
-   * Returns what a request check computes the value from.
+   * Returns the queries and the rule of a request check.
    *
    * @hidden
    */

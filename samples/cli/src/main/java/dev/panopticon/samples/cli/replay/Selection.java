@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 record Selection(Map<String, Selector> byLabel) {
   private static final String METRIC = "series";
 
-  /** Returns what the queries of some checks select. */
+  /** Returns the selections in the queries of some checks. */
   static List<Selection> of(Stream<Check> checks) {
     return checks
         .flatMap(check -> check.queries().stream())
