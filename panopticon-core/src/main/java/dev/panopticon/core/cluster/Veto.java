@@ -55,7 +55,7 @@ enum Veto {
   },
 
   /**
-   * The fault is a symptom, and the candidate is a dead instance or exporter that has hurt nobody:
+   * The fault is a symptom, and the candidate is a dead instance or exporter that has hurt no user:
    * a minute or more after it died, a direct user was seen working, and nothing that may need it
    * had a symptom. Other faults, such as a full disk, never become harmless.
    */

@@ -155,7 +155,7 @@ public final class Summary {
         .orElseGet(() -> hasChecks(status) ? source + sourceFault() : "nothing is checked");
   }
 
-  /** Returns what has happened to some lost nodes, such as {@code 2 nodes are NotReady}. */
+  /** Returns the state of some lost nodes, such as {@code 2 nodes are NotReady}. */
   public String state(List<String> lost) {
     return NodeTexts.state(status, lost, Words::nodes);
   }
