@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.ObjIntConsumer;
 
 /** Clusters and snapshots of every shape; a component needs only those created before it. */
 public final class RandomClusters {
@@ -151,6 +152,19 @@ public final class RandomClusters {
 
   /** Makes one sample healthy, or lets a voter be heard that was expected and was not. */
   void improveOneVote() {
+    improve((theirs, place) -> theirs.set(place, Sample.of(theirs.get(place).labels(), FINE)));
+  }
+
+  /** Like {@link #improveOneVote}, but leaves the voter no other sample that could silence it. */
+  void repairOneVoter() {
+    improve(
+        (theirs, place) -> {
+          Labels voter = theirs.get(place).labels();
+          theirs.replaceAll(one -> one.labels().equals(voter) ? Sample.of(voter, FINE) : one);
+        });
+  }
+
+  private void improve(ObjIntConsumer<List<Sample>> repair) {
     if (samples.isEmpty()) {
       return;
     }
@@ -160,8 +174,7 @@ public final class RandomClusters {
     if (heard < expected.getOrDefault(query, 0)) {
       theirs.add(sample(query, "new", FINE));
     } else {
-      int place = random.nextInt(theirs.size());
-      theirs.set(place, Sample.of(theirs.get(place).labels(), FINE));
+      repair.accept(theirs, random.nextInt(theirs.size()));
     }
   }
 

@@ -8,7 +8,7 @@ import dev.panopticon.core.watch.TrackerState;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** Without hold times, time makes no difference. */
+/** Without hold times, time makes no difference as long as no failing voter falls silent. */
 class TrackedClusterTest {
   @Property(tries = 1000)
   void step_noHoldTimes_isEvaluate(@ForAll long seed) {
@@ -31,7 +31,7 @@ class TrackedClusterTest {
           .isEqualTo(plain.explain());
       assertThat(first.rootCauses()).isEqualTo(plain.rootCauses());
       state = round.state();
-      random.improveOneVote();
+      random.repairOneVoter();
     }
   }
 }

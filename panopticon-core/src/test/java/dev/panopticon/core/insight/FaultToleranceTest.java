@@ -174,11 +174,11 @@ class FaultToleranceTest {
     return lost -> cluster.evaluate(loss.without(lost, snapshot.answers().keySet()));
   }
 
-  /** Every name in a label that a what-if without it knows. */
+  /** Every name in the answers of checks that a what-if without it knows. */
   private static Set<String> known(ClusterStatus status) {
     Set<String> names = new TreeSet<>();
-    for (Answer answer : status.scenario().snapshot().answers().values()) {
-      if (answer instanceof Answer.Samples samples) {
+    for (Query query : status.cluster().queries()) {
+      if (status.scenario().snapshot().answer(query) instanceof Answer.Samples samples) {
         samples
             .samples()
             .forEach(s -> s.labels().forEach((label, value) -> names.add(Voters.host(value))));
