@@ -111,6 +111,9 @@ public final class StatusSummary {
     if (status.cluster().queries().isEmpty()) {
       return "Nothing is checked";
     }
+    if (areOnlyHeld()) {
+      return "The source of samples answers, but the new ratings wait for their hold times";
+    }
     List<Answer.Failed> failures =
         status.cluster().queries().stream()
             .map(status.scenario().snapshot()::answer)
@@ -120,6 +123,17 @@ public final class StatusSummary {
     return !failures.isEmpty() && failures.stream().allMatch(StatusSummary::needsMoreSamples)
         ? "The samples are not enough for all checks"
         : "The source of samples fails";
+  }
+
+  /** Returns whether the checks without an answer only keep the rating of an earlier round. */
+  private boolean areOnlyHeld() {
+    List<CheckStatus> unanswered =
+        status.components().stream()
+            .flatMap(component -> component.checks().stream())
+            .filter(check -> !check.isAnswered())
+            .toList();
+    return !unanswered.isEmpty()
+        && unanswered.stream().allMatch(check -> check.measured().isAnswered());
   }
 
   /** Such a source works, but has only seen one moment, as a saved scrape has. */

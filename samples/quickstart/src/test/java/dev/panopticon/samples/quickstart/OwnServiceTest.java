@@ -15,6 +15,7 @@ import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.RecordedSamples;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleSource;
+import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.Panopticon;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.StatusTracker;
@@ -29,6 +30,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +61,16 @@ class OwnServiceTest {
     List<Sample> samples = List.of(Sample.of(Labels.of("backlog"), backlog));
     SampleSource source = RecordedSamples.of(samples, Instant.ofEpochSecond(second));
     return tracker.track(cluster, source.fetch(cluster.queries())).orElseThrow();
+  }
+
+  @Test
+  void summary_whileAFirstRatingWaitsForItsHoldTime_doesNotBlameTheSource() {
+    Snapshot nothing = new Snapshot(Instant.EPOCH, Map.of());
+    assertThat(tracker.track(cluster, nothing).orElseThrow().status().summary())
+        .contains("The source of samples fails");
+
+    assertThat(poll(60, 5000).status().summary())
+        .contains("The source of samples answers", "has been critical since");
   }
 
   @ParameterizedTest
