@@ -92,12 +92,15 @@ class LiveCheckTest {
                 components:
                   a:
                     voters: 1
-                    except: { mount: [/tmp, /dat] }
+                    except:
+                      - mount: /tmp
+                      - mount: /dat
                     checks: { free: { query: free, healthy: value > 0 } }
                 """,
                 saved("free{instance='a',mount='/tmp'} 1;free{instance='a',mount='/data'} 1")))
-        .extracting(Problem::message)
-        .containsExactly("no saved series of 'a' has the mount '/dat'; correct it, or remove it");
+        .extracting(problem -> problem.place().line() + ": " + problem.message())
+        .containsExactly(
+            "8: no saved series of 'a' has the mount '/dat'; correct it, or remove it");
   }
 
   private static SampleSource saved(String samples) {

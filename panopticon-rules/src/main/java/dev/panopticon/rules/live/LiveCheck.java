@@ -300,11 +300,11 @@ public final class LiveCheck {
     OtherJobs otherJobs = new OtherJobs(loaded, source, snapshot);
     List<LoadedComponent> withJob = new ArrayList<>();
     for (LoadedComponent component : loaded.components()) {
-      Optional<String> wrongJob = otherJobs.message(component);
+      Optional<OtherJobs.WrongJob> wrongJob = otherJobs.wrongJob(component);
       if (wrongJob.isPresent()) {
         findings
             .within(component.source().map())
-            .add(Code.NO_SAMPLES, component.source().place(), wrongJob.get());
+            .add(Code.NO_SAMPLES, wrongJob.get().place(), wrongJob.get().message());
       } else {
         withJob.add(component);
       }

@@ -9,11 +9,13 @@ import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.QueryLocation;
+import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.probe.NearMisses;
 import dev.panopticon.rules.internal.promql.Answers;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
+import dev.panopticon.rules.problem.Place;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -59,8 +61,15 @@ record OtherJobs(LoadedCluster loaded, SampleSource source, Snapshot snapshot) {
                     .allMatch(label -> series.value(label).equals(target.value(label))));
   }
 
-  /** Returns one message for all queries of a component, if they only ask for the wrong job. */
-  Optional<String> message(LoadedComponent component) {
+  /**
+   * A warning about a component's job.
+   *
+   * @param place where the parameter is set, or the component if the job is its default
+   */
+  record WrongJob(Place place, String message) {}
+
+  /** Returns one warning for all queries of a component, if they only ask for the wrong job. */
+  Optional<WrongJob> wrongJob(LoadedComponent component) {
     List<QueryLocation> queries =
         component.checks().stream().flatMap(check -> QueryLocation.of(check).stream()).toList();
     List<String> wanted =
@@ -80,9 +89,15 @@ record OtherJobs(LoadedCluster loaded, SampleSource source, Snapshot snapshot) {
       if (!all.isEmpty() && !all.contains(wanted.get(0))) {
         String advice =
             advice(parameter.name(), NearMisses.values("job", candidates(component, series)));
-        return Optional.of(
+        Place place =
+            component
+                .origin(parameter.key())
+                .filter(origin -> !ShippedPacks.contain(origin))
+                .orElse(component.source().place());
+        String message =
             "'%s' has no samples in the job \"%s\"; %s"
-                .formatted(component.component().id(), wanted.get(0), advice));
+                .formatted(component.component().id(), wanted.get(0), advice);
+        return Optional.of(new WrongJob(place, message));
       }
     }
     return Optional.empty();

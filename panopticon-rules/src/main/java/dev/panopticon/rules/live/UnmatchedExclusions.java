@@ -8,6 +8,8 @@ import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.rules.internal.probe.NoData;
 import dev.panopticon.rules.internal.probe.Selectors;
 import dev.panopticon.rules.internal.promql.Answers;
+import dev.panopticon.rules.internal.yaml.Node;
+import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Place;
 import java.util.ArrayList;
@@ -43,7 +45,7 @@ record UnmatchedExclusions(SampleSource source) {
     }
     InspectedCheck first = checks.get(0);
     String id = first.owner().component().id();
-    Place place = first.loaded().map().keyPlace("except");
+    Place place = place(first.loaded().map(), value);
     if (NoData.unseen(source, selectors.stream(), "1d").containsAll(selectors)) {
       first
           .findings()
@@ -61,6 +63,16 @@ record UnmatchedExclusions(SampleSource source) {
               "no saved series of '%s' has the %s '%s'; correct it, or remove it"
                   .formatted(id, value.label(), value.text()));
     }
+  }
+
+  /** Returns where a value is written; the key's place if it comes from a parameter. */
+  private static Place place(Mapping check, Exclusion.Value value) {
+    return check.get("except").stream()
+        .flatMap(Node::scalars)
+        .filter(written -> written.text().equals(value.text()))
+        .map(Node::place)
+        .findFirst()
+        .orElseGet(() -> check.keyPlace("except"));
   }
 
   /** Saved samples have no past, so only their one moment can tell. */

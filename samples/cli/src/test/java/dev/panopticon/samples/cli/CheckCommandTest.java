@@ -417,6 +417,7 @@ class CheckCommandTest {
           classpath:postgres.yaml   | did you mean 'classpath:postgres-exporter.yaml'?
           classpath:postgresql.yaml | did you mean 'classpath:postgres-exporter.yaml'?
           { file: classpath:redis.yaml, with: { redis_servers: 1 } } | 'redis' has no samples in the job "redis"; "cache" has its metrics: set the parameter `redis_job: "cache"` [PAN-079]
+          { file: classpath:redis.yaml, with: { redis_servers: 1, redis_job: old } } | cluster.yaml:4:70: warning: 'redis' has no samples in the job "old"
           """)
   void check_firstTryWithAPack_saysOnceWhatToWrite(
       String include, String advice, @TempDir Path here) throws IOException {
