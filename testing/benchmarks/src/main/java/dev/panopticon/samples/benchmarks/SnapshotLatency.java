@@ -60,7 +60,8 @@ final class SnapshotLatency implements AutoCloseable {
         });
     server.start();
     URI base = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
-    source = PrometheusSource.at(base);
+    // This server evaluates no PromQL, so a source that may merge would probe it in every fetch.
+    source = PrometheusSource.at(base).withQueryMerging(false);
     inTurn = new InTurn(base);
   }
 
