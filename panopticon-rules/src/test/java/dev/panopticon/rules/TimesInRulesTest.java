@@ -8,10 +8,18 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.RecordedSamples;
 import dev.panopticon.core.sample.Sample;
+import dev.panopticon.rules.problem.Code;
+import dev.panopticon.rules.problem.Problem;
+import dev.panopticon.rules.problem.Severity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -71,6 +79,56 @@ class TimesInRulesTest {
     assertThatThrownBy(
             () -> RuleFiles.parse("site.yaml", RULES.formatted(days, "age", healthy), Map.of()))
         .hasMessageContaining(error);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          query: backup_age_hours, healthy: value < 26h                        | hours
+          query: backup_age_hours, healthy: 1d >= value                        | hours
+          query: backup_age_hours, healthy: value < limit                      | hours
+          query: max(queue_wait_minutes), healthy: value < 1, warning: value < 2h | minutes
+          query: backup_age, unit: days, healthy: value < 2d                   | days
+          query: (time() - last_backup) / 3600, healthy: value < 26h           | hours
+          query: (time() - last_backup) / 60 / 60 / 24, healthy: value < 2d    | days
+          queries: { last: last_backup }, value: (now - last) / 1h, healthy: value < 26h | hours
+          queries: { age: age_days, stored: bytes }, healthy: stored > 0 && age < 2d | days
+          query: expiry_timestamp_ms, healthy: value > now + 14d               | milliseconds
+          query: last_backup_millis, healthy: now - value < 1d                 | milliseconds
+          query: 1000 * lease_left_seconds, healthy: value > 30s               | milliseconds
+          query: "rate(wait_ms_sum[5m]) / rate(wait_ms_count[5m])", healthy: value < 500ms | milliseconds
+          query: backup_age_hours, healthy: value < 26                         |
+          query: backup_age_hours, healthy: value * 1h < 26h                   |
+          query: backup_age_hours, healthy: value < 26h / 1h                   |
+          query: backup_age_hours * 3600, healthy: value < 26h                 |
+          query: time() - last_backup_ms / 1000, healthy: value < 26h          |
+          query: backup_age_seconds, unit: hours, healthy: value < 26h         |
+          query: backup_age, healthy: value < 26h                              |
+          query: backup_age_hours / allowed_hours, healthy: value < 90%        |
+          queries: { age: age_days, wait: wait_seconds }, healthy: age < 2 && wait < 5m |
+          """)
+  void duration_comparedWithATimeInAnotherUnit_isWarnedOf(
+      String check, String unit, @TempDir Path folder) throws IOException {
+    Path rules =
+        Files.writeString(
+            folder.resolve("site.yaml"),
+            """
+            panopticon: 1
+            cluster: site
+            parameters: { limit: { default: 26h } }
+            components: { part: { by: whole-cluster, checks: { only: { %s } } } }
+            """
+                .formatted(check));
+
+    List<Problem> problems = RuleFiles.lint(rules, Map.of(), LocalDate.EPOCH);
+
+    assertThat(problems).noneMatch(problem -> problem.severity() == Severity.ERROR);
+    assertThat(problems)
+        .filteredOn(problem -> problem.code() == Code.WRONG_UNIT)
+        .map(problem -> problem.message().replaceFirst(".* seems to be in (\\w+);.*", "$1"))
+        .isEqualTo(unit == null ? List.of() : List.of(unit));
   }
 
   @Test

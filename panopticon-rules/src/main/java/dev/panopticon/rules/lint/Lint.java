@@ -226,6 +226,7 @@ public final class Lint {
     return List.of(
         new BandLint(),
         new LimitLint(),
+        new DurationLint(),
         new LostSignalLint(),
         new ReleasedFormulaLint(),
         new ConstantConditionLint(),

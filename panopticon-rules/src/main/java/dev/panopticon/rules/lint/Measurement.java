@@ -50,6 +50,11 @@ record Measurement(Scale scale, String metric) {
     };
   }
 
+  /** Returns whether the result of a function has the unit of its last argument. */
+  static boolean keepsUnit(String function) {
+    return KEEPING.matcher(function).matches() || RATES.matcher(function).matches();
+  }
+
   private Measurement in(Scale other) {
     return new Measurement(other, metric);
   }

@@ -243,9 +243,9 @@ public enum Code {
    */
   QUANTILE_WITHOUT_IDLE(95, Severity.WARNING),
   /**
-   * The key {@code exporter}, {@code undercount} or {@code machines} is set on a check or component
-   * where it cannot work. An example is {@code machines} on a component that has no check of single
-   * instances.
+   * The key {@code exporter}, {@code undercount}, {@code machines} or {@code voters} is set on a
+   * check or component where it cannot work. An example is {@code machines} on a component that has
+   * no check of single instances.
    */
   INEFFECTIVE_KEY(96, Severity.WARNING),
 

@@ -86,7 +86,7 @@ class DocumentedGroupsTest {
               - { at: 0s, expect: { group: healthy } }
               - at: 23h50m
                 expect: { group/backup/db2: critical, group/backup/db1: healthy }
-                explains: 'db2: 86816 (last = 1797638200), needs value < 86400'
+                explains: 'db2: 86816 (last = 1797638200), needs value < 1d'
               - { at: 25h, expect: { group: critical } }
           never: { set: { 'backup_last_success_timestamp_seconds{instance="db1:1"}': 0 }, expect: { group/backup/db1: critical } }
           milliseconds:

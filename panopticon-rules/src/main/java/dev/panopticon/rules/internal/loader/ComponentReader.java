@@ -352,7 +352,7 @@ final class ComponentReader {
     fields.report(
         Code.VOTERS,
         "checks",
-        "missing number of voters: add 'voters: N' to the component or to the cluster");
+        "missing number of voters: add 'voters: N' to the component or to the cluster; for single numbers without the label instance, add 'by: whole-cluster' instead");
   }
 
   private void group(Component.Builder component) {
