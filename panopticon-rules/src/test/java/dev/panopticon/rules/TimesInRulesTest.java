@@ -157,6 +157,8 @@ class TimesInRulesTest {
           age | value < 1d | 200000 | 2 d 7 h
           age_seconds | value < 86400 | 200000 | 2 d 7 h
           lag_seconds | value < 5 | 75 | 75
+          age_hours | value * 1h < 26h | 50 | 50)
+          age_hours | value < 26h / 1h | 50 | 50,
           free | value > 2e9 | 1799752980 | 1799752980
           """)
   void value_inASentence_isShownAsWhatItIs(

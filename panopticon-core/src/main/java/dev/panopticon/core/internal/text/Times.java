@@ -16,6 +16,9 @@ public final class Times {
   private static final Pattern DURATION =
       Pattern.compile("(?<![\\w.\"'])([0-9]+(ms|[smhdwy]))+\\b");
 
+  /** A condition such as {@code value * 1h < 26h} may convert the value from another unit. */
+  private static final Pattern SCALING = Pattern.compile("[*/]");
+
   private Times() {}
 
   /** Returns a number as a time in UTC, if it may be one and an expression compares with now. */
@@ -31,7 +34,7 @@ public final class Times {
    */
   public static boolean isDuration(double number, String condition, String metric) {
     return !NOW.matcher(condition).find()
-        && (DURATION.matcher(condition).find()
+        && ((DURATION.matcher(condition).find() && !SCALING.matcher(condition).find())
             || (metric.endsWith("_seconds") && Math.abs(number) >= DAY_SECONDS));
   }
 }
