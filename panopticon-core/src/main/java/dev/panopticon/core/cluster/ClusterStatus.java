@@ -124,7 +124,11 @@ public final class ClusterStatus {
     String users = sentences.users();
     StringJoiner line =
         new StringJoiner(" ").add(verdict() + (users.isEmpty() ? "." : "; " + users + "."));
-    causes().stream().findFirst().ifPresent(worst -> line.add(worst.sentence()));
+    causes().stream()
+        .findFirst()
+        .map(Cause::sentence)
+        .filter(worst -> !(users + ".").endsWith(worst))
+        .ifPresent(line::add);
     if (causes().size() > 1) {
       line.add("There are " + causes().size() + " root causes in all.");
     }

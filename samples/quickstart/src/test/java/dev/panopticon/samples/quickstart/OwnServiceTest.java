@@ -90,6 +90,8 @@ class OwnServiceTest {
     }
 
     assertThat(last).isEqualTo(expected);
+    assertThat(service.cluster.evaluate(source).summary())
+        .containsOnlyOnce(failures == 0 ? "is healthy" : "of the requests fail");
   }
 
   @ParameterizedTest
