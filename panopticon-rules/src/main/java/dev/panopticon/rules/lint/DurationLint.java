@@ -57,7 +57,7 @@ final class DurationLint implements CheckLint {
     return Optional.empty();
   }
 
-  /** Returns what is compared, added or subtracted, and so must have the same unit. */
+  /** Returns the operands of comparisons, sums and differences, which must have one unit. */
   private static Stream<ExpressionNode> terms(ExpressionNode node) {
     return node instanceof Binary binary
             && (binary.isComparison() || binary.sign().equals("+") || binary.sign().equals("-"))
