@@ -89,6 +89,29 @@ final class Differences {
     }
   }
 
+  /**
+   * Compares a step at which the store has never had a series. The library's source then fails all
+   * queries. Exported rules agree with that, except that critical checks stay critical.
+   *
+   * @param status the library's status for the empty answers
+   */
+  void compareWithoutData(ClusterStatus status, RecordedVerdicts recorded) {
+    ClusterStatus failed =
+        status.cluster().evaluate(status.scenario().snapshot().withoutData("no series"));
+    for (ComponentStatus component : status.components()) {
+      String id = component.component().id();
+      List<CheckStatus> unanswered = failed.component(id).orElseThrow().checks();
+      for (int i = 0; i < unanswered.size(); i++) {
+        CheckStatus check = component.checks().get(i);
+        expect(
+            id + "/" + check.check().id() + " without data at " + status.at(),
+            check.rating() == Rating.CRITICAL ? Rating.CRITICAL : unanswered.get(i).rating(),
+            recorded.rating("check_rating", id, check.check().id()));
+      }
+    }
+    expect("the source at " + status.at(), true, recorded.rootCauses().containsKey("source"));
+  }
+
   /** Returns the library's status, or the recorded one if that differs. */
   private CheckStatus compareCheck(
       ClusterStatus status, String component, CheckStatus check, RecordedVerdicts recorded) {

@@ -62,6 +62,16 @@ class RandomExportIT {
         ExportOptions.defaults().withEngine(seed % 4 == 0 ? Engine.MIMIR : Engine.PROMETHEUS));
   }
 
+  @ParameterizedTest
+  @MethodSource("fewerSeeds")
+  void storeWithoutData_hasNoHealthyCheckUntilItsFirstSeries(int seed) throws Exception {
+    RandomCluster random = new RandomCluster(seed, false);
+    List<Sample> first =
+        random.steps(1).get(0).stream().map(one -> one.at(Promtool.at(1))).toList();
+
+    assertAgreement(seed, random, List.of(List.of(), first), ExportOptions.defaults());
+  }
+
   @Test
   void longRules_dividedIntoSteps_giveTheVerdictsOfTheLibrary() throws Exception {
     int seed = 1;
@@ -146,6 +156,10 @@ class RandomExportIT {
           steps.get(step).containsAll(random.replicas())
               ? new Snapshot(Promtool.at(step), Map.of())
               : RandomCluster.snapshot(cluster, steps.get(step), Promtool.at(step));
+      if (steps.subList(0, step + 1).stream().allMatch(List::isEmpty)) {
+        differences.compareWithoutData(tracker.track(cluster, snapshot), recorded.get(step));
+        continue;
+      }
       int before = differences.ambiguous().size();
       differences.compare(tracker.track(cluster, snapshot), recorded.get(step));
       List<String> unjoinable =
