@@ -211,6 +211,7 @@ public final class Lint {
 
   private static List<CheckLint> checkLints(LintedCluster cluster) {
     return List.of(
+        new IgnoredVotersLint(),
         new QuorumLint(),
         new RequestLint(),
         new WrongQuantityLint(),

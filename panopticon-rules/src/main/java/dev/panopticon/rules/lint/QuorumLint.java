@@ -3,24 +3,19 @@ package dev.panopticon.rules.lint;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Combination.Ladder;
 import dev.panopticon.core.rating.Rung;
-import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.lint.Lint.CheckLint;
 import dev.panopticon.rules.problem.Code;
 import dev.panopticon.rules.problem.Place;
 
-/**
- * Finds even numbers of voters, where a majority tolerates no more losses than with one less, and
- * voters that are not counted at all.
- */
+/** Finds even numbers of voters, where a majority tolerates no more losses than with one less. */
 final class QuorumLint implements CheckLint {
   /** Larger groups rarely elect a leader, because every member must learn of every decision. */
   private static final int MAX_QUORUM_SIZE = 9;
 
   @Override
   public void inspect(LintedCheck check) {
-    uncountedVoters(check);
     int expected = check.check().voters().expected();
     if (expected == 0 || check.map().get("voters").orElse(null) instanceof Mapping) {
       return; // their number varies
@@ -35,21 +30,6 @@ final class QuorumLint implements CheckLint {
         voters,
         check.check().combination(),
         isHarmless ? check.findings().muted() : check.findings());
-  }
-
-  /** Inherited voters are meant for the other checks, so only the check's own keys count. */
-  private static void uncountedVoters(LintedCheck check) {
-    Mapping own = check.owner().written().section("checks").section(check.check().id());
-    if (check.check().voters().by().isEmpty()
-        && own.has("by")
-        && own.has("voters")
-        && !own.text("voters").equals("1")
-        && !ShippedPacks.contain(own.place())) {
-      check.report(
-          Code.INEFFECTIVE_KEY,
-          own.keyPlace("voters"),
-          "'voters' has no effect, because the whole cluster has one vote here; remove 'by' to count the instances, or remove 'voters'");
-    }
   }
 
   /** The number of voters or members, and its place in the files. */
