@@ -43,3 +43,19 @@ tests:
   the sight cannot be rated:
     answer: { containers-trends/sight: 'blind{instance="a:8080"} NaN' }
     expect: { containers-trends/sight: unknown }
+  cAdvisor stays blind for a minute:
+    steps:
+      - { at: 1m, answer: { containers-trends/sight: 'blind{instance="a:8080"} 1' } }
+      - { at: 1m59s, expect: { containers-trends/sight: healthy } }
+      - { at: 2m, expect: { containers-trends/sight: warning } }
+  cAdvisor stays down for a minute:
+    steps:
+      - { at: 1m, set: { up: 0 } }
+      - { at: 1m59s, expect: { containers-trends/up: healthy } }
+      - { at: 2m, expect: { containers-trends/up: critical } }
+  two of three cAdvisors are down, which containers.yaml reports:
+    add: { 'up{job="cadvisor",instance="b:8080"}': 0, 'up{job="cadvisor",instance="c:8080"}': 0 }
+    expect: { containers-trends/up: healthy }
+  cAdvisor is no target any more:
+    remove: [up]
+    expect: { containers-trends/up: critical }

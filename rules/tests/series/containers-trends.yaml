@@ -85,3 +85,14 @@ tests:
       'container_last_seen{id="/11"}': 0+30x6 _
       'container_last_seen{job="cadvisor",instance="a:8080",id="/system.slice/docker.service"}': 0+30x30
     expect: { containers-trends/sight: healthy }
+  cAdvisor becomes blind, and reports its units and the control group of a container without a name:
+    series:
+      'container_last_seen{id="/11"}': 0+30x6 _
+      'container_last_seen{job="cadvisor",instance="a:8080",id="/system.slice/docker.service"}': 0+30x30
+      'container_last_seen{job="cadvisor",instance="a:8080",id="/docker/0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"}': _x7 210+30x23
+    expect: { containers-trends/sight: warning }
+  outage, a container has crashed every half minute for five minutes, and no counter falls any more:
+    series:
+      'container_start_time_seconds': 0x20 620+30x9
+      'container_cpu_usage_seconds_total': 0+3x20 1x9
+    expect: { containers-trends/crashes: critical }

@@ -34,6 +34,14 @@ tests:
   cAdvisor sees no containers:
     series: { 'container_last_seen{id="/1"}': 0+30x140 stale, 'container_last_seen{id="/11"}': 0+30x140 stale }
     expect: { web/containers: unknown, docker-services/sight: unknown }
+  cAdvisor loses sight of all containers including its own, and still reports the units of the machine:
+    series:
+      'container_last_seen{id="/1"}': 0+30x140 _
+      'container_last_seen{id="/11"}': 0+30x140 _
+      'container_start_time_seconds{id="/11"}': 0x140 stale
+      'container_last_seen{job="cadvisor",instance="a:8080",id="/system.slice/cron.service"}': 0+30x160
+      'container_start_time_seconds{job="cadvisor",instance="a:8080",id="/system.slice/cron.service"}': 0x160
+    expect: { web/containers: unknown, docker-services/sight: unknown }
   the container crashes every half minute:
     series:
       container_start_time_seconds: 0x120 3630x0 3660x0 3690x0 3720x0 3750x0 3780x0 3810x0 3840x0 3870x0 3900x0 3930x0 3960x0 3990x0 4020x0 4050x0 4080x0 4110x0 4140x0 4170x0 4200x0 4230x0 4260x0 4290x0 4320x0 4350x0 4380x0 4410x0 4440x0 4470x0 4500x0 4530x0 4560x0 4590x0 4620x0 4650x0 4680x0 4710x0 4740x0 4770x0 4800x0
