@@ -130,3 +130,18 @@ tests:
     parameters: *usual
     remove: kube_pod_status_phase
     expect: { kubernetes-nodes-trends/pods: unknown }
+  Prometheus keeps only the phases of pods that do not run, which is not free room:
+    parameters: *usual
+    remove: 'kube_pod_status_phase{phase="Running"}'
+    expect: { kubernetes-nodes-trends/pods: unknown }
+  Prometheus keeps only the status true of conditions, and a kubelet is no target:
+    parameters: *usual
+    series: { 'up{node="n2"}': 1x60 stale, 'kube_node_status_condition{status="false"}': stale }
+    expect: { kubernetes-nodes-trends/unscraped/n1: healthy, kubernetes-nodes-trends/unscraped/n2: warning }
+  an upgrade to Prometheus 3 renames the bound, which makes no look late:
+    parameters: *usual
+    series:
+      kubelet_pleg_relist_duration_seconds_bucket: _x76 2280+30x4
+      'kubelet_pleg_relist_duration_seconds_bucket{job="kubelet",instance="n1:10250",le="10"}': 0+30x75 stale
+      'kubelet_pleg_relist_duration_seconds_bucket{job="kubelet",instance="n2:10250",le="10"}': 0+30x75 stale
+    expect: { kubernetes-nodes-trends/relist: healthy }

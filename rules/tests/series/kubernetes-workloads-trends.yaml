@@ -122,3 +122,27 @@ tests:
       kube_daemonset_status_number_ready: 3x1480 2x19
       kube_daemonset_status_updated_number_scheduled: 3x1480 2x19
     expect: { kubernetes-workloads-trends/daemon-set-pods: warning }
+  a pod, a Job and a CronJob are late, but within their limits:
+    set:                  # the test is rated at 90000 s
+      'kube_pod_status_phase{phase="Pending"}': 1
+      'kube_pod_status_phase{phase="Running"}': 0
+      kube_pod_created: 89130                   # 14.5 minutes ago
+      kube_job_status_active: 1
+      kube_job_status_start_time: 48600         # 11.5 hours ago
+      kube_cronjob_next_schedule_time: 89400    # 600 seconds ago
+    expect:
+      kubernetes-workloads-trends/pending: healthy
+      kubernetes-workloads-trends/jobs: healthy
+      kubernetes-workloads-trends/cron-jobs: healthy
+  a pod, a Job and a CronJob have just passed their limits:
+    set:
+      'kube_pod_status_phase{phase="Pending"}': 1
+      'kube_pod_status_phase{phase="Running"}': 0
+      kube_pod_created: 89070                   # 15.5 minutes ago
+      kube_job_status_active: 1
+      kube_job_status_start_time: 45000         # 12.5 hours ago
+      kube_cronjob_next_schedule_time: 89399    # 601 seconds ago
+    expect:
+      kubernetes-workloads-trends/pending: warning
+      kubernetes-workloads-trends/jobs: warning
+      kubernetes-workloads-trends/cron-jobs: warning

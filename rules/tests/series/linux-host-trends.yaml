@@ -49,6 +49,25 @@ tests:
       'node_filesystem_readonly{job="node",instance="h1:9100",device="/dev/sdb1",mountpoint="/data",fstype="xfs"}': 0x60 stale 0x58
       'node_boot_time_seconds{job="node",instance="h1:9100"}': -864000x60 3650x59
     expect: { linux-host-trends/unmounted: healthy }
+  a disk that is mounted again is not missing in the first minutes after a reboot:
+    parameters: *usual
+    series:
+      'node_filesystem_size_bytes{job="node",instance="h1:9100",device="/dev/sdb1",mountpoint="/data",fstype="xfs"}': 1e11x10 stale 1e11x2
+      'node_filesystem_readonly{job="node",instance="h1:9100",device="/dev/sdb1",mountpoint="/data",fstype="xfs"}': 0x10 stale 0x2
+      'node_boot_time_seconds{job="node",instance="h1:9100"}': -864000x10 stale 690x2
+    steps:
+      - { at: 14m, expect: { linux-host-trends/unmounted: healthy } }
+  a disk that one of three machines lacks after a reboot counts after a minute:
+    parameters: { hosts: 3 }
+    series:
+      'node_load15{job="node",instance="h2:9100"}': 1x12
+      'node_load15{job="node",instance="h3:9100"}': 1x12
+      'node_filesystem_size_bytes{job="node",instance="h1:9100",device="/dev/sdb1",mountpoint="/data",fstype="xfs"}': 1e11x10 stale
+      'node_filesystem_readonly{job="node",instance="h1:9100",device="/dev/sdb1",mountpoint="/data",fstype="xfs"}': 0x10 stale
+      'node_boot_time_seconds{job="node",instance="h1:9100"}': -864000x10 630x1
+    steps:
+      - { at: 11m59s, expect: { linux-host-trends/unmounted: healthy } }
+      - { at: 12m, expect: { linux-host-trends/unmounted: warning, linux-host-trends/unmounted/h2: healthy } }
   a disk is unmounted some time after a reboot:
     parameters: *usual
     series:
@@ -93,7 +112,7 @@ tests:
   no series is left:
     parameters: *usual
     remove: '{__name__=~".+"}'
-    expect: { linux-host-trends/remounted: unknown }
+    expect: { linux-host-trends/remounted: unknown, linux-host-trends/unmounted: unknown }
   file systems that are new, unmounted, read-only or in memory have no forecast:
     parameters: *usual
     series:

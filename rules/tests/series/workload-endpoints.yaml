@@ -83,3 +83,67 @@ tests:
       - { at: 25m, expect: { cart/endpoints: critical } }
       - { at: 2h, expect: { cart/endpoints: critical, db/endpoints: healthy } }
       - { at: 2h35m, expect: { cart/endpoints: healthy } }
+  a wrong selector empties the Endpoints object of the stateful set, which counts after a minute:
+    series:
+      'kube_endpoint_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpoint="sql"}': 1x40
+      'kube_endpoint_address{job="kube-state-metrics",instance="state:8080",namespace="shop",endpoint="sql",ip="10.1.0.9",ready="true"}': 1x12 stale
+      'kube_pod_info{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="db-0",pod_ip="10.1.0.9",host_network="false",created_by_kind="StatefulSet"}': 1x40
+      'kube_endpoint_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpoint="basket"}': 1x40
+      'kube_endpoint_address{job="kube-state-metrics",instance="state:8080",namespace="shop",endpoint="basket",ip="10.1.0.7",ready="true"}': 1x40
+      'kube_pod_info{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="cart-5d9c7b8f6d-x2k4p",pod_ip="10.1.0.7",host_network="false",created_by_kind="ReplicaSet"}': 1x40
+    steps:
+      - { at: 6m, expect: { db/endpoints: healthy } }
+      - { at: 7m29s, expect: { db/endpoints: healthy } }
+      - { at: 7m30s, expect: { db/endpoints: critical, cart/endpoints: healthy } }
+  the stateful set is scaled down, and its Service keeps one endpoint:
+    series:
+      kube_statefulset_replicas: 2x30 1x9
+      kube_statefulset_status_replicas_ready: 2x30 1x9
+      'kube_endpointslice_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="sql-b7x2k"}': 1x40
+      'kube_endpointslice_endpoints{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="sql-b7x2k",targetref_name="db-0"}': 1x40
+      'kube_endpointslice_endpoints{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="sql-b7x2k",targetref_name="db-1"}': 1x30 stale
+    expect: { db/endpoints: healthy }
+  the only pod of the stateful set is gone, which is no fault of its Service:
+    series:
+      kube_statefulset_status_replicas_ready: 1x26 0x13
+      'kube_endpointslice_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="sql-b7x2k"}': 1x40
+      'kube_endpointslice_endpoints{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="sql-b7x2k",targetref_name="db-0"}': 1x26 stale
+    expect: { db/endpoints: healthy, db/ready-pods: critical }
+  an old version counts no address of the stateful set any more:
+    series:
+      'kube_endpoint_address_available{job="kube-state-metrics",instance="state:8080",namespace="shop",endpoint="db"}': 1x30 0x9
+      'kube_endpoint_address_available{job="kube-state-metrics",instance="state:8080",namespace="shop",endpoint="cart"}': 1x40
+    expect: { db/endpoints: critical, cart/endpoints: healthy }
+  Services lose their endpoints where the database is a deployment, and the application a stateful set:
+    samples: |
+      kube_deployment_spec_replicas{job="kube-state-metrics",instance="state:8080",namespace="shop",deployment="db"} 1
+      kube_deployment_status_replicas_available{job="kube-state-metrics",instance="state:8080",namespace="shop",deployment="db"} 1
+      kube_statefulset_replicas{job="kube-state-metrics",instance="state:8080",namespace="shop",statefulset="cart"} 1
+      kube_statefulset_status_replicas_ready{job="kube-state-metrics",instance="state:8080",namespace="shop",statefulset="cart"} 1
+    series:
+      'kube_endpointslice_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="sql-b7x2k"}': 1x10
+      'kube_endpointslice_endpoints{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="sql-b7x2k",targetref_name="db-6c8d7b9f5d-b4k2x"}': 1x4 stale
+      'kube_endpointslice_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="basket-c8z4m"}': 1x10
+      'kube_endpointslice_endpoints{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="basket-c8z4m",targetref_name="cart-0"}': 1x4 stale
+    expect: { db/endpoints: critical, cart/endpoints: critical }
+  the Service of a CloudNativePG cluster loses its endpoints:
+    samples: &other-controllers |
+      kube_deployment_spec_replicas{job="kube-state-metrics",instance="state:8080",namespace="shop",deployment="mail"} 1
+      kube_deployment_status_replicas_available{job="kube-state-metrics",instance="state:8080",namespace="shop",deployment="mail"} 1
+      kube_pod_owner{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="db-1",owner_kind="Cluster",owner_name="db"} 1
+      kube_pod_status_ready{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="db-1",condition="true"} 1
+      kube_pod_status_ready{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="db-1",condition="false"} 0
+      kube_replicaset_owner{job="kube-state-metrics",instance="state:8080",namespace="shop",replicaset="cart-5d9c7b8f6d",owner_kind="Rollout",owner_name="cart"} 1
+      kube_replicaset_spec_replicas{job="kube-state-metrics",instance="state:8080",namespace="shop",replicaset="cart-5d9c7b8f6d"} 1
+      kube_pod_status_ready{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="cart-5d9c7b8f6d-x2k4p",condition="true"} 1
+      kube_pod_status_ready{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="cart-5d9c7b8f6d-x2k4p",condition="false"} 0
+    series:
+      'kube_endpointslice_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="db-rw-b7x2k"}': 1x10
+      'kube_endpointslice_endpoints{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="db-rw-b7x2k",targetref_name="db-1"}': 1x4 stale
+    expect: { db/endpoints: critical, cart/endpoints: healthy }
+  the Service of an Argo Rollout beside that cluster loses its endpoints:
+    samples: *other-controllers
+    series:
+      'kube_endpointslice_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="basket-c8z4m"}': 1x10
+      'kube_endpointslice_endpoints{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="basket-c8z4m",targetref_name="cart-5d9c7b8f6d-x2k4p"}': 1x4 stale
+    expect: { cart/endpoints: critical, db/endpoints: healthy }

@@ -53,3 +53,24 @@ tests:
       'kube_endpointslice_endpoints{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="front-b7x2k",targetref_name="web-7d9f8b6c5d-x2x4b"}': 1x30 stale
       kube_pod_status_ready: 1x30 0x9
     expect: { web/endpoints: healthy }
+  its Service keeps one endpoint while the other pod is replaced:
+    series:
+      'kube_pod_status_ready{pod="web-7d9f8b6c5d-x2x4c"}': 1x38 stale
+      kube_replicaset_status_ready_replicas: 2x38 1x1
+      'kube_endpointslice_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="front-b7x2k"}': 1x40
+      'kube_endpointslice_endpoints{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="front-b7x2k",targetref_name="web-7d9f8b6c5d-x2x4b"}': 1x40
+      'kube_endpointslice_endpoints{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="front-b7x2k",targetref_name="web-7d9f8b6c5d-x2x4c"}': 1x38 stale
+    expect: { web/endpoints: healthy }
+  a wrong selector empties its Endpoints object, which counts after a minute:
+    series:
+      'kube_endpoint_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpoint="front"}': 1x40
+      'kube_endpoint_address{job="kube-state-metrics",instance="state:8080",namespace="shop",endpoint="front",ip="10.1.0.8",ready="true"}': 1x12 stale
+      'kube_pod_info{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="web-7d9f8b6c5d-x2x4c",uid="u2",pod_ip="10.1.0.8",host_network="false",created_by_kind="ReplicaSet"}': 1x40
+    steps:
+      - { at: 6m, expect: { web/endpoints: healthy } }
+      - { at: 7m29s, expect: { web/endpoints: healthy } }
+      - { at: 7m30s, expect: { web/endpoints: critical } }
+  an old version of kube-state-metrics counts no address any more:
+    series:
+      'kube_endpoint_address_available{job="kube-state-metrics",instance="state:8080",namespace="shop",endpoint="web"}': 2x30 0x9
+    expect: { web/endpoints: critical }
