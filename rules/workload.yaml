@@ -45,7 +45,7 @@ needs:
   exporter: kube-state-metrics (scraped with honor_labels), through Prometheus
   versions: kube-state-metrics 2.0 to 2.20
   metrics: [kube_statefulset_replicas]    # without it, a set that can create no pod looks scaled to zero
-  transient: [kube_replicaset_spec_replicas, kube_pod_status_ready, kube_pod_container_status_waiting_reason, kube_statefulset_replicas, kube_statefulset_status_replicas_ready]
+  transient: [kube_replicaset_owner, kube_replicaset_spec_replicas, kube_pod_status_ready, kube_pod_container_status_waiting_reason, kube_statefulset_replicas, kube_statefulset_status_replicas_ready]
 each: workload
 changes:
   rollout: kube_replicaset_spec_replicas{replicaset=~"(${workloads})-[a-z0-9]+",namespace="${workload_namespace}"}
@@ -200,11 +200,14 @@ checks:
     unit: Services
     runbook: "First: `kubectl -n ${workload_namespace} describe services`, and compare the selector of the one without endpoints with the labels of the pods."
     queries:
-      # The pods of another controller, such as an Argo Rollout, are found by their names.
+      # The pods of another controller, such as an Argo Rollout, are found by their names. A Rollout with `workloadRef`
+      # leaves a deployment without pods behind, which says nothing about it.
       ready: >-
         max by (namespace, workload) (
         label_replace(kube_deployment_status_replicas_available{deployment=~"${workloads}",namespace="${workload_namespace}"}, "workload", "$1", "deployment", "(.+)")
         or label_replace(kube_statefulset_status_replicas_ready{statefulset=~"${workloads}",namespace="${workload_namespace}"}, "workload", "$1", "statefulset", "(.+)"))
+        unless on (namespace, workload)
+        label_replace(kube_replicaset_owner{owner_name=~"${workloads}",namespace="${workload_namespace}",owner_kind="Rollout"}, "workload", "$1", "owner_name", "(.+)")
         or max by (namespace, workload) (label_replace(
         kube_pod_status_ready{pod=~"(${workloads})-([a-z0-9]{6,10}-[a-z0-9]{5}|[0-9]+)",namespace="${workload_namespace}",condition="true"},
         "workload", "$1", "pod", "(.+?)-([a-z0-9]{6,10}-[a-z0-9]{5}|[0-9]+)"))

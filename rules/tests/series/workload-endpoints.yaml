@@ -147,3 +147,25 @@ tests:
       'kube_endpointslice_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="basket-c8z4m"}': 1x10
       'kube_endpointslice_endpoints{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="basket-c8z4m",targetref_name="cart-5d9c7b8f6d-x2k4p"}': 1x4 stale
     expect: { cart/endpoints: critical, db/endpoints: healthy }
+  the Service of an Argo Rollout that has taken over a deployment loses its endpoints:
+    samples: |
+      kube_deployment_spec_replicas{job="kube-state-metrics",instance="state:8080",namespace="shop",deployment="mail"} 1
+      kube_deployment_spec_replicas{job="kube-state-metrics",instance="state:8080",namespace="shop",deployment="cart"} 0
+      kube_deployment_status_replicas_available{job="kube-state-metrics",instance="state:8080",namespace="shop",deployment="cart"} 0
+      kube_replicaset_owner{job="kube-state-metrics",instance="state:8080",namespace="shop",replicaset="cart-5d9c7b8f6d",owner_kind="Rollout",owner_name="cart"} 1
+      kube_replicaset_spec_replicas{job="kube-state-metrics",instance="state:8080",namespace="shop",replicaset="cart-5d9c7b8f6d"} 1
+      kube_pod_status_ready{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="cart-5d9c7b8f6d-x2k4p",condition="true"} 1
+    series:
+      'kube_endpointslice_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="basket-c8z4m"}': 1x10
+      'kube_endpointslice_endpoints{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="basket-c8z4m",targetref_name="cart-5d9c7b8f6d-x2k4p"}': 1x4 stale
+    expect: { cart/endpoints: critical, cart/owned-pods: healthy }
+  a deployment has no pod left, and a job with a similar name runs:
+    samples: |
+      kube_deployment_spec_replicas{job="kube-state-metrics",instance="state:8080",namespace="shop",deployment="cart"} 1
+      kube_deployment_status_replicas_available{job="kube-state-metrics",instance="state:8080",namespace="shop",deployment="cart"} 0
+      kube_replicaset_owner{job="kube-state-metrics",instance="state:8080",namespace="shop",replicaset="cart-5d9c7b8f6d",owner_kind="Deployment",owner_name="cart"} 1
+      kube_pod_status_ready{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="cart-migrate-b4k2x",condition="true"} 1
+    series:
+      'kube_endpointslice_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="basket-c8z4m"}': 1x10
+      'kube_endpointslice_endpoints{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="basket-c8z4m",targetref_name="cart-5d9c7b8f6d-x2k4p"}': 1x4 stale
+    expect: { cart/endpoints: healthy }
