@@ -200,8 +200,8 @@ checks:
     unit: Services
     runbook: "First: `kubectl -n ${workload_namespace} describe services`, and compare the selector of the one without endpoints with the labels of the pods."
     queries:
-      # The pods of another controller, such as an Argo Rollout, are found by their names. A Rollout with `workloadRef`
-      # leaves a deployment without pods behind, which says nothing about it.
+      # The pods of another controller, such as an Argo Rollout or a daemon set, are found by their names, whose generated
+      # parts have no vowels. A Rollout with `workloadRef` leaves a deployment without pods behind, which says nothing about it.
       ready: >-
         max by (namespace, workload) (
         label_replace(kube_deployment_status_replicas_available{deployment=~"${workloads}",namespace="${workload_namespace}"}, "workload", "$1", "deployment", "(.+)")
@@ -209,8 +209,8 @@ checks:
         unless on (namespace, workload)
         label_replace(kube_replicaset_owner{owner_name=~"${workloads}",namespace="${workload_namespace}",owner_kind="Rollout"}, "workload", "$1", "owner_name", "(.+)")
         or max by (namespace, workload) (label_replace(
-        kube_pod_status_ready{pod=~"(${workloads})-([a-z0-9]{6,10}-[a-z0-9]{5}|[0-9]+)",namespace="${workload_namespace}",condition="true"},
-        "workload", "$1", "pod", "(.+?)-([a-z0-9]{6,10}-[a-z0-9]{5}|[0-9]+)"))
+        kube_pod_status_ready{pod=~"(${workloads})-([^aeiou-]{6,10}-[a-z0-9]{5}|[^aeiou-]{5}|[0-9]+)",namespace="${workload_namespace}",condition="true"},
+        "workload", "$1", "pod", "(.+?)-([^aeiou-]{6,10}-[a-z0-9]{5}|[^aeiou-]{5}|[0-9]+)"))
       # Services that had pods of a workload within the last hour, and still exist without any endpoint. The three parts read
       # EndpointSlices, Endpoints, and the counts of an old kube-state-metrics, which only have the name of the Service.
       # Left out are Services for metrics, a release or a role, which can rightly be empty.
@@ -220,24 +220,26 @@ checks:
         "endpoint", "$1", "endpointslice", "(.+)-.+")
         and on (namespace, endpoint) label_replace(kube_endpointslice_info{namespace="${workload_namespace}"}, "endpoint", "$1", "endpointslice", "(.+)-.+")
         unless on (namespace, endpoint) label_replace(kube_endpointslice_endpoints{namespace="${workload_namespace}"}, "endpoint", "$1", "endpointslice", "(.+)-.+"),
-        "workload", "$1", "targetref_name", "(.+?)-([a-z0-9]{6,10}-[a-z0-9]{5}|[0-9]+)")
+        "workload", "$1", "targetref_name", "(.+?)-([^aeiou-]{6,10}-[a-z0-9]{5}|[^aeiou-]{5}|[0-9]+)")
         or label_replace(max_over_time((
         group by (namespace, endpoint, ip) (kube_endpoint_address{namespace="${workload_namespace}",endpoint!~".+-(metrics|canary|preview|ro|read|repl|replicas?|standby)"})
         * on (namespace, ip) group_left (pod) topk by (namespace, ip) (1,
         label_replace(kube_pod_info{namespace="${workload_namespace}",host_network!="true",created_by_kind!="Job"}, "ip", "$1", "pod_ip", "(.+)")))[1h:5m])
         and on (namespace, endpoint) kube_endpoint_info{namespace="${workload_namespace}"}
         unless on (namespace, endpoint) kube_endpoint_address{namespace="${workload_namespace}"},
-        "workload", "$1", "pod", "(.+?)-([a-z0-9]{6,10}-[a-z0-9]{5}|[0-9]+)")
+        "workload", "$1", "pod", "(.+?)-([^aeiou-]{6,10}-[a-z0-9]{5}|[^aeiou-]{5}|[0-9]+)")
         or label_replace(kube_endpoint_address_available{namespace="${workload_namespace}"} == 0
         and on (namespace, endpoint) max_over_time(kube_endpoint_address_available{namespace="${workload_namespace}"}[1h]) > 0,
         "workload", "$1", "endpoint", "(.+)")))
     # After that hour, a fault stays for as long as no Service leads to the workload, and some Service is empty.
     listed-by: >-
       group by (namespace, workload) (label_replace(kube_deployment_spec_replicas{namespace="${workload_namespace}"} > 0, "workload", "$1", "deployment", "(.+)")
-      or label_replace(kube_statefulset_replicas{namespace="${workload_namespace}"} > 0, "workload", "$1", "statefulset", "(.+)"))
+      or label_replace(kube_statefulset_replicas{namespace="${workload_namespace}"} > 0, "workload", "$1", "statefulset", "(.+)")
+      or label_replace(kube_pod_status_ready{namespace="${workload_namespace}",condition="true"} == 1,
+      "workload", "$1", "pod", "(.+?)-([^aeiou-]{6,10}-[a-z0-9]{5}|[^aeiou-]{5}|[0-9]+)"))
       unless on (namespace, workload) (label_replace(label_replace(kube_endpointslice_endpoints{namespace="${workload_namespace}"}, "pod", "$1", "targetref_name", "(.+)")
       or label_replace(kube_pod_info{namespace="${workload_namespace}"}, "ip", "$1", "pod_ip", "(.+)") and on (ip) kube_endpoint_address{namespace="${workload_namespace}"},
-      "workload", "$1", "pod", "(.+?)-([a-z0-9]{6,10}-[a-z0-9]{5}|[0-9]+)")
+      "workload", "$1", "pod", "(.+?)-([^aeiou-]{6,10}-[a-z0-9]{5}|[^aeiou-]{5}|[0-9]+)")
       or label_replace(kube_endpoint_address_available{namespace="${workload_namespace}"} > 0, "workload", "$1", "endpoint", "(.+)"))
       and on (namespace) (kube_endpointslice_info{namespace="${workload_namespace}"} unless on (endpointslice) kube_endpointslice_endpoints{namespace="${workload_namespace}"}
       or kube_endpoint_info{namespace="${workload_namespace}"} unless on (endpoint) (kube_endpoint_address{namespace="${workload_namespace}"} or kube_endpoint_address_available{namespace="${workload_namespace}"} > 0))

@@ -159,13 +159,31 @@ tests:
       'kube_endpointslice_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="basket-c8z4m"}': 1x10
       'kube_endpointslice_endpoints{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="basket-c8z4m",targetref_name="cart-5d9c7b8f6d-x2k4p"}': 1x4 stale
     expect: { cart/endpoints: critical, cart/owned-pods: healthy }
-  a deployment has no pod left, and a job with a similar name runs:
+  a deployment has no pod left, and a job with the same name runs:
     samples: |
       kube_deployment_spec_replicas{job="kube-state-metrics",instance="state:8080",namespace="shop",deployment="cart"} 1
       kube_deployment_status_replicas_available{job="kube-state-metrics",instance="state:8080",namespace="shop",deployment="cart"} 0
       kube_replicaset_owner{job="kube-state-metrics",instance="state:8080",namespace="shop",replicaset="cart-5d9c7b8f6d",owner_kind="Deployment",owner_name="cart"} 1
-      kube_pod_status_ready{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="cart-migrate-b4k2x",condition="true"} 1
+      kube_pod_status_ready{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="cart-b4k2x",condition="true"} 1
     series:
       'kube_endpointslice_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="basket-c8z4m"}': 1x10
       'kube_endpointslice_endpoints{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="basket-c8z4m",targetref_name="cart-5d9c7b8f6d-x2k4p"}': 1x4 stale
+    expect: { cart/endpoints: healthy }
+  the Service of a CloneSet loses its endpoints for over an hour, and is then repaired:
+    interval: 5m
+    samples: |
+      kube_deployment_spec_replicas{job="kube-state-metrics",instance="state:8080",namespace="shop",deployment="mail"} 1
+      kube_pod_owner{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="cart-x2k4p",owner_kind="CloneSet",owner_name="cart"} 1
+      kube_pod_status_ready{job="kube-state-metrics",instance="state:8080",namespace="shop",pod="cart-x2k4p",condition="true"} 1
+    series:
+      'kube_endpointslice_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="basket-b7x2k"}': 1x40
+      'kube_endpointslice_endpoints{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="basket-b7x2k",targetref_name="cart-x2k4p"}': 1x2 stale _x26 1x10
+    steps:
+      - { at: 25m, expect: { cart/endpoints: critical } }
+      - { at: 2h, expect: { cart/endpoints: critical } }
+      - { at: 2h35m, expect: { cart/endpoints: healthy } }
+  the Service of a daemon set with a longer name loses its endpoints:
+    series:
+      'kube_endpointslice_info{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="cart-exporter-c8z4m"}': 1x40
+      'kube_endpointslice_endpoints{job="kube-state-metrics",instance="state:8080",namespace="shop",endpointslice="cart-exporter-c8z4m",targetref_name="cart-exporter-b4k2x"}': 1x30 stale
     expect: { cart/endpoints: healthy }
