@@ -125,10 +125,11 @@ final class Failures {
    */
   private boolean mayOnlyPause(TrackedFailure failure) {
     Place place = failure.place;
+    boolean wasJustFound = failure.state == State.UNSEEN && failure.changedAt.equals(round.at);
     Instant passesSince = failure.state == State.HELD ? round.at : failure.changedAt;
     return failure.isCritical()
         && failure.isAnnounced()
-        && (failure.state == State.HELD || failure.state == State.PASSING)
+        && (wasJustFound || failure.state == State.HELD || failure.state == State.PASSING)
         && round.check(place).filter(one -> one.rating().isHealthy()).isPresent()
         && !round.ratings.since(place.component(), place.check()).isAfter(passesSince)
         && round.isWithin(

@@ -56,6 +56,10 @@ class PagerStoriesIT {
             List.of(new Outage(Outage.Kind.FLAKY_STORE, 300, 1_020, 300, 300, 1_500)),
             List.of(new Plan(Mishap.NONE, -1, -1, -1), new Plan(Mishap.STOPPED, 360, 720, -1))),
         Arguments.of(
+            "the first sample of a replica that starts after the page is a good one",
+            List.of(new Outage(Outage.Kind.FLAKY_STORE, 300, 1_020, 300, 300, 1_500)),
+            List.of(new Plan(Mishap.STOPPED, 345, 645, -1), new Plan(Mishap.NONE, -1, -1, -1))),
+        Arguments.of(
             "one good sample follows a gap that began with the page",
             List.of(new Outage(Outage.Kind.FLAKY_STORE, 300, 1_500, 300, 300, 1_980)),
             List.of(new Plan(Mishap.BLIND, 450, 960, -1))),
