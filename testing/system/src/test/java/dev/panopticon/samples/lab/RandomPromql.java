@@ -34,7 +34,9 @@ final class RandomPromql {
   }
 
   String next() {
-    return random.nextInt(3) == 0 ? exact(3) : inexact(random.nextInt(3));
+    String query = random.nextInt(3) == 0 ? exact(3) : inexact(random.nextInt(3));
+    // Prometheus drops an offset beside @ in timestamp(), after it has selected samples with it.
+    return query.replaceAll("(timestamp\\(+[^()]* @ \\w+\\(\\)) offset 2m", "$1");
   }
 
   /** Returns a query that applies a computation which may round to exact ones. */
