@@ -4,6 +4,7 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.check.Voters;
 import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.rating.Combination;
@@ -42,11 +43,18 @@ final class CheckSamples {
 
   /**
    * Returns whether the loss of its samples needs a memory. In an election a failing vote is
-   * normal, and a missing one already counts.
+   * normal, and a missing one already counts. So does a missing target, unless the query lists only
+   * those that fail.
    */
   boolean needsMemory() {
-    return !ScrapeTargets.listsTargets(check)
+    return (!ScrapeTargets.listsTargets(check) || listsOnlyFailures())
         && !(check.combination() instanceof Combination.Exactly);
+  }
+
+  private boolean listsOnlyFailures() {
+    return !Signs.readsTargets(check)
+        && check.voters().expected() == 0
+        && QueryFacts.of(check.queries().get(0).text()).isFilter();
   }
 
   /** Returns the origins of the previous round with the times that this snapshot gives them. */
