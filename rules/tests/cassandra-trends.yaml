@@ -215,28 +215,11 @@ tests:
     service: { cassandra-trends: failing }
   five requests a minute fail:
     parameters: *usual
-    series:
-      'cassandra_client_request_unavailable_exceptions_total{job="cassandra",instance="c1:9500",operation="read"}': 0x20
-      'cassandra_client_request_unavailable_exceptions_total{job="cassandra",instance="c2:9500",operation="read"}': 0x20
-      'cassandra_client_request_unavailable_exceptions_total{job="cassandra",instance="c3:9500",operation="read"}': 0x20
-      'cassandra_client_request_timeouts_total{job="cassandra",instance="c1:9500",operation="read"}': 0x20
-      'cassandra_client_request_timeouts_total{job="cassandra",instance="c2:9500",operation="read"}': 0x20
-      'cassandra_client_request_timeouts_total{job="cassandra",instance="c3:9500",operation="read"}': 0x20
-      'cassandra_client_request_failures_total{job="cassandra",instance="c1:9500",operation="read"}': 0+2.5x20
-      'cassandra_client_request_failures_total{job="cassandra",instance="c2:9500",operation="read"}': 0+2.5x20
-      'cassandra_client_request_failures_total{job="cassandra",instance="c3:9500",operation="read"}': 0+2.5x20
-      'cassandra_storage_exceptions_total{job="cassandra",instance="c1:9500"}': 0x20
-      'cassandra_storage_exceptions_total{job="cassandra",instance="c2:9500"}': 0x20
-      'cassandra_storage_exceptions_total{job="cassandra",instance="c3:9500"}': 0x20
-      'cassandra_storage_hints_total{job="cassandra",instance="c1:9500"}': 0x20
-      'cassandra_storage_hints_total{job="cassandra",instance="c2:9500"}': 0x20
-      'cassandra_storage_hints_total{job="cassandra",instance="c3:9500"}': 0x20
-      'cassandra_cache_requests_total{job="cassandra",instance="c1:9500",cache="key"}': 0+3000x20
-      'cassandra_cache_requests_total{job="cassandra",instance="c2:9500",cache="key"}': 0+3000x20
-      'cassandra_cache_requests_total{job="cassandra",instance="c3:9500",cache="key"}': 0+3000x20
-      'cassandra_cache_hits_total{job="cassandra",instance="c1:9500",cache="key"}': 0+2850x20
-      'cassandra_cache_hits_total{job="cassandra",instance="c2:9500",cache="key"}': 0+2850x20
-      'cassandra_cache_hits_total{job="cassandra",instance="c3:9500",cache="key"}': 0+2850x20
+    answer:
+      cassandra-trends/failures: |
+        a{instance="c1:9500"} 5
+        a{instance="c2:9500"} 5
+        a{instance="c3:9500"} 5
     expect: { cassandra-trends/failures: healthy }
   outage, requests to one node fail:
     parameters: *usual

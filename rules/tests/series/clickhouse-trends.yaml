@@ -21,10 +21,10 @@ tests:
   the disks are full:
     parameters: *usual
     series:
-      'ClickHouseErrorMetric_NOT_ENOUGH_SPACE{job="clickhouse",instance="ch1:9363"}': 0x20 10+10x19
-      'ClickHouseErrorMetric_NOT_ENOUGH_SPACE{job="clickhouse",instance="ch2:9363"}': 0x20 10+10x19
+      'ClickHouseErrorMetric_NOT_ENOUGH_SPACE{job="clickhouse",instance="ch1:9363"}': 0x20 10.25+10.25x19
+      'ClickHouseErrorMetric_NOT_ENOUGH_SPACE{job="clickhouse",instance="ch2:9363"}': 0x20 10.25+10.25x19
     expect: { clickhouse-trends/space: critical }
-    explains: '20 errors, ch2: 20 errors'
+    explains: '20.5 errors, ch2: 20.5 errors'
   a replica is read-only, and the disks have room:
     parameters: *usual
     set: { ClickHouseMetrics_ReadonlyReplica: 1 }

@@ -83,9 +83,9 @@ tests:
     expect: { etcd-trends/proposals: warning }
   the database is full:
     parameters: *usual
-    series: { grpc_server_handled_total: 0x20 10+10x19 }
+    series: { grpc_server_handled_total: 0x20 10.25+10.25x19 }
     expect: { etcd-trends/refused: critical }
-    explains: '100 writes, m2: 100 writes, m3: 100 writes'
+    explains: '102.5 writes, m2: 102.5 writes, m3: 102.5 writes'
   the leader has always changed twice a minute:
     parameters: *usual
     series: { etcd_server_leader_changes_seen_total: 0+1x40 }

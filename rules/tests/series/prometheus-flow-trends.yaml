@@ -116,6 +116,6 @@ tests:
       prometheus_tsdb_reloads_failures_total: 0+30x480
       prometheus_tsdb_compactions_failed_total: 0+30x480
       prometheus_tsdb_head_samples_appended_total: 0+30x480
-      prometheus_sd_refresh_failures_total: 0+30x480
+      prometheus_sd_refresh_failures_total: 0+30.125x480
     expect: { prometheus-flow-trends/blocks: warning, prometheus-flow-trends/discovery: warning }
-    explains: ['reloads = 10800, compactions = 10800', 'appended = 1, refreshes = 600,']
+    explains: ['reloads = 10800, compactions = 10800', 'appended = 1, refreshes = 602.5,']

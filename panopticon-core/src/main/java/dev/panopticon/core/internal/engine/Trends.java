@@ -8,11 +8,15 @@ final class Trends {
   private Trends() {}
 
   static double rate(Window window) {
-    return increase(window) / seconds(window.end() - window.start());
+    return growthPer(seconds(window.end() - window.start()), window);
+  }
+
+  static double increase(Window window) {
+    return growthPer(1, window);
   }
 
   /** Returns the growth of a counter, which starts again at 0 whenever it falls. */
-  static double increase(Window window) {
+  private static double growthPer(double divisor, Window window) {
     double first = window.value(0);
     double growth = last(window) - first;
     for (int i = 1; window.mayFall() && i < window.size(); i++) {
@@ -25,7 +29,8 @@ final class Trends {
         growth > 0 && first >= 0
             ? sampledSeconds(window) * (first / growth)
             : Double.POSITIVE_INFINITY;
-    return growth * extrapolation(window, secondsSinceZero);
+    // Prometheus divides first, which decides the last bit of a value that is just on a limit.
+    return growth * (extrapolation(window, secondsSinceZero) / divisor);
   }
 
   static double delta(Window window) {
