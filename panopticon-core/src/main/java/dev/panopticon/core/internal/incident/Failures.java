@@ -191,6 +191,7 @@ final class Failures {
     Instant lastReturn = failure.returnedAt;
     if ((last == State.PASSING || last == State.OVER)
         && (next == State.FAILING || next == State.HELD)) {
+      failure.history = Recurrence.resumed(failure, round.at);
       noteReturn(failure, failure);
     } else if (last == State.UNSEEN && next != last) {
       // A gap does not show that a failure has lasted without a pause.

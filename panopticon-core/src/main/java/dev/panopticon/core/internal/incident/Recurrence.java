@@ -79,6 +79,20 @@ public final class Recurrence {
         old.percent());
   }
 
+  /**
+   * Returns the history of a failure that is back under its alert. A first pause of a scrape or two
+   * does not split an outage: a check that knows that it flaps would have stayed critical.
+   */
+  static History resumed(TrackedFailure failure, Instant now) {
+    History history = failure.history;
+    boolean hasOnlyPaused =
+        failure.state == Failure.State.OVER
+            && failure.returns == 0
+            && history.briefOutages() == 1
+            && !now.isAfter(failure.changedAt.plus(Times.SCRAPE.multipliedBy(2)));
+    return hasOnlyPaused ? anew(history.pages(), history.percent()) : history;
+  }
+
   /** Returns the history that the next failure at the place of an ended one begins with. */
   static History inherited(TrackedFailure ended, Instant now) {
     return ended.history.briefOutages() > 0

@@ -64,6 +64,16 @@ class PagerStoriesIT {
             List.of(new Outage(Outage.Kind.FLAKY_STORE, 300, 1_500, 300, 300, 1_980)),
             List.of(new Plan(Mishap.BLIND, 450, 960, -1))),
         Arguments.of(
+            "a replica restarts while a fault comes and goes, and a lasting one follows",
+            List.of(
+                new Outage(Outage.Kind.FLAKY_STORE, 300, 1_500, 540, 1_140, 2_220),
+                new Outage(Outage.Kind.DEAD_STORE, 2_220, 3_420, 2_160, 2_760, 4_140)),
+            List.of(
+                new Plan(Mishap.NONE, -1, -1, 450),
+                new Plan(Mishap.STOPPED, 405, 435, 450),
+                new Plan(Mishap.NONE, -1, -1, -1),
+                new Plan(Mishap.BLIND, 2_400, 2_430, -1))),
+        Arguments.of(
             "one replica still warns when the other sees the end",
             List.of(new Outage(Outage.Kind.FAILED_REQUESTS, 300, 1_500, 300, 300, 2_220)),
             List.of(
