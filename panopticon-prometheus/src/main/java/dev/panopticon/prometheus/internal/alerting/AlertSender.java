@@ -177,8 +177,9 @@ public final class AlertSender {
    */
   private ActiveAlerts.Notice toSend(ActiveAlerts.Notice notice, Instant now)
       throws InterruptedException {
-    Optional<Instant> startedAt =
-        notice.resolved().isEmpty() || stored.isEmpty() ? Optional.empty() : startedAt();
+    AlertmanagerStatus status =
+        notice.resolved().isEmpty() || stored.isEmpty() ? AlertmanagerStatus.UNKNOWN : status();
+    Optional<Instant> startedAt = status.startedAt();
     boolean mayBeLost = !hasKeptAlerts(startedAt, now);
     if (!sentAt.equals(Instant.EPOCH) && startedAt.filter(at -> !sentAt.isAfter(at)).isPresent()) {
       alerts.markRestarted(sentAt);
@@ -187,6 +188,7 @@ public final class AlertSender {
         others.filter(
             notice,
             name -> (mayBeLost || alerts.wasSilenced(name)) && !alerts.isFailing(name),
+            status.groupInterval(),
             now);
     // The worst come first, in case that Alertmanager has a limit.
     ActiveAlerts.Notice shared = summaries.shared(due, now);
@@ -265,7 +267,7 @@ public final class AlertSender {
             .toList();
     alerts.follow(found, AlertJson.read(silenced), now);
     List<Alert.Name> gone = others.read(found);
-    if (!gone.isEmpty() && hasKeptAlerts(startedAt(), now)) {
+    if (!gone.isEmpty() && hasKeptAlerts(status().startedAt(), now)) {
       others.haveEnded(gone, now);
     }
   }
@@ -276,14 +278,11 @@ public final class AlertSender {
         && startedAt.filter(sentAt::isAfter).isPresent();
   }
 
-  private Optional<Instant> startedAt() throws InterruptedException {
+  private AlertmanagerStatus status() throws InterruptedException {
     try {
-      String status = api.send("GET", "status", new byte[0]).text();
-      return JsonValue.array("[" + status + "]").orElse(List.of()).stream()
-          .flatMap(one -> one.get("uptime").instant().stream())
-          .findFirst();
+      return AlertmanagerStatus.parse(api.send("GET", "status", new byte[0]).text());
     } catch (IOException unknown) {
-      return Optional.empty();
+      return AlertmanagerStatus.UNKNOWN;
     }
   }
 

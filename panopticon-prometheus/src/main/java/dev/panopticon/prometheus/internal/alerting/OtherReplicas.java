@@ -1,11 +1,13 @@
 package dev.panopticon.prometheus.internal.alerting;
 
 import dev.panopticon.core.cluster.RootCause;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -65,9 +67,13 @@ final class OtherReplicas {
    * Alertmanager would report the whole group as resolved.
    *
    * @param needsRepeating whether a resolved alert that was accepted may still be unreported
+   * @param groupInterval how long a resolved alert waits in its group, if that is known
    */
   ActiveAlerts.Notice filter(
-      ActiveAlerts.Notice notice, Predicate<Alert.Name> needsRepeating, Instant now) {
+      ActiveAlerts.Notice notice,
+      Predicate<Alert.Name> needsRepeating,
+      Optional<Duration> groupInterval,
+      Instant now) {
     Set<Alert.Name> replaced = replacedByOthers(notice);
     ended
         .keySet()
@@ -76,19 +82,20 @@ final class OtherReplicas {
         Stream.concat(firing.keySet().stream(), notice.firing().stream().map(Alert::name))
             .map(Alert.Name::fault)
             .collect(Collectors.toSet());
-    // The last notification of an outage lists all its alerts, with one summary. In an earlier one,
-    // the resolved alerts that still wait in the group need the new summary too.
+    // The resolved alerts that still wait in a group need its new summary too. Without a known
+    // interval, that may be any alert of an outage that ends.
+    Instant reportedUntil = groupInterval.map(now::minus).orElse(Instant.MIN);
     Set<String> stillFiring =
         notice.firing().stream().map(alert -> alert.name().fault()).collect(Collectors.toSet());
     Map<String, Instant> ending = new HashMap<>();
     for (ActiveAlerts.Resolved one : notice.resolved()) {
       String group = one.alert().name().fault();
       if (one.change() > acceptedChanges) {
-        ending.put(
-            group,
+        Instant since =
             stillFiring.contains(group)
                 ? now.minus(GroupSummaries.UNREPORTED)
-                : one.alert().startsAt());
+                : one.alert().startsAt();
+        ending.put(group, since.isAfter(reportedUntil) ? since : reportedUntil);
       }
     }
     return new ActiveAlerts.Notice(

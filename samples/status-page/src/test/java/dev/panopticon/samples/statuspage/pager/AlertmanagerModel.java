@@ -26,6 +26,7 @@ final class AlertmanagerModel {
   private final Duration groupWait;
   private final Duration groupInterval;
   private final InstantSource clock;
+  private final String config;
 
   /** The alerts, by their labels. */
   private final Map<Map<String, String>, Alert> alerts = new LinkedHashMap<>();
@@ -62,6 +63,7 @@ final class AlertmanagerModel {
     this.routing = routing;
     this.groupInterval = groupInterval;
     this.clock = clock;
+    config = routing.shown(groupInterval);
   }
 
   /** Answers a request whose path is relative to {@code /api/v2/}. */
@@ -69,13 +71,19 @@ final class AlertmanagerModel {
     String resource = path.split("[/?]", 2)[0];
     return switch (method + " " + resource) {
       case "POST alerts" -> receive(JsonMapper.shared().readTree(body));
-      case "GET status" -> new Response(200, "{\"uptime\":\"" + startedAt + "\"}");
+      case "GET status" -> status();
       case "GET alerts" -> listAlerts();
       case "POST silences" -> silence((ObjectNode) JsonMapper.shared().readTree(body));
       case "GET silences" -> listSilences();
       case "DELETE silence" -> expire(path.substring("silence/".length()));
       default -> throw new AssertionError("the model does not know " + method + " " + path);
     };
+  }
+
+  private Response status() {
+    ObjectNode status = JsonMapper.shared().createObjectNode().put("uptime", startedAt.toString());
+    status.putObject("config").put("original", config);
+    return new Response(200, status.toString());
   }
 
   private Response receive(JsonNode posted) {

@@ -3,6 +3,7 @@ package dev.panopticon.samples.statuspage.pager;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.prometheus.internal.alerting.AlertmanagerStatus;
 import dev.panopticon.samples.statuspage.pager.AlertmanagerModel.Response;
 import dev.panopticon.testing.Generation;
 import dev.panopticon.testing.Polling;
@@ -12,10 +13,12 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -74,6 +77,22 @@ class AlertmanagerModelIT {
         resolve a web warning   | default RESOLVED: web warning (resolved)
         end-silence             | default FIRING: db warning
         """);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void groupInterval_isKnownIfOurAlertsHaveTheirOwnRoute(Routing routing) throws Exception {
+    Duration interval = Duration.ofSeconds(90);
+    AlertmanagerModel routed = new AlertmanagerModel(routing, interval, InstantSource.system());
+
+    try (RealAlertmanager server = new RealAlertmanager(generation, routing, interval, folder)) {
+      assertThat(
+              List.of(
+                  routed.answer("GET", "status", new byte[0]),
+                  server.answer("GET", "status", new byte[0])))
+          .map(answer -> AlertmanagerStatus.parse(answer.body()).groupInterval())
+          .containsOnly(routing == Routing.DOCUMENTED ? Optional.of(interval) : Optional.empty());
+    }
   }
 
   private void run(String script) throws Exception {

@@ -186,7 +186,7 @@ class IncidentNotificationsTest {
         web: web
         web: -web
         store: jobs store web
-        store: -jobs -store -web -web
+        store: -jobs -store -web
 
       the same, with a restart
         store=0 web=0 120 acknowledge 900 runs=0 60 restart 120 runs=1 120 store=1 web=1 120
@@ -254,7 +254,7 @@ class IncidentNotificationsTest {
         FLAP store=0 120 store=2 60 store=0 120 store=1 300
         store: store web
         store: store -web
-        store: -store -web
+        store: -store
 
       a fault that keeps returning, acknowledged
         FLAP FLAP store=0 web=0 45 acknowledge 60 store=1 web=1 75 FLAP FLAP 1920

@@ -123,6 +123,13 @@ enum Routing {
     return copy.toString();
   }
 
+  /** Returns the configuration in the style of Alertmanager's status, with these intervals. */
+  String shown(Duration interval) {
+    JsonNode copy = config.deepCopy();
+    shorten(copy.path("route"), interval);
+    return new Yaml().dumpAsMap(JsonMapper.shared().convertValue(copy, Map.class));
+  }
+
   private static void shorten(JsonNode route, Duration interval) {
     String millis = interval.toMillis() + "ms";
     ((ObjectNode) route).put("group_wait", millis).put("group_interval", millis);
