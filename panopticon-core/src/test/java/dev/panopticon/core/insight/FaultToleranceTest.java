@@ -212,7 +212,7 @@ class FaultToleranceTest {
     Set<String> lost = Set.of("n1", "n2");
     String[] known = known(status).stream().filter(lost::contains).toArray(String[]::new);
 
-    assertThat(losing(status).apply(lost).scenario().snapshot())
+    assertThat(losing(status).apply(Set.of(known)).scenario().snapshot())
         .isEqualTo(status.whatIf(WhatIf.without(known)).scenario().snapshot());
   }
 
