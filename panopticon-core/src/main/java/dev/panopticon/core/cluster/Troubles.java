@@ -301,7 +301,8 @@ final class Troubles {
                 .filter(own -> own.isOwn() && own.isOfScrapes() && own.isAsBadAs(symptom))
                 .anyMatch(
                     own ->
-                        BlameRule.BROKEN_MACHINE.causes(own, this).isEmpty()
+                        BlameRule.KNOWN_DEPENDENCY.causes(own, this).isEmpty()
+                            && BlameRule.BROKEN_MACHINE.causes(own, this).isEmpty()
                             && BlameRule.BLOCKED_SERVICE.causes(own, this).isEmpty()));
   }
 

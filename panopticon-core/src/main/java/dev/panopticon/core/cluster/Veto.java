@@ -175,8 +175,8 @@ enum Veto {
 
   /**
    * The fault is a symptom, and so many instances of its own component are down that this is as
-   * bad. That needs no guess, unless {@link BlameRule#BROKEN_MACHINE} or {@link
-   * BlameRule#BLOCKED_SERVICE} explains why they are down.
+   * bad. That needs no guess, unless {@link BlameRule#KNOWN_DEPENDENCY}, {@link
+   * BlameRule#BROKEN_MACHINE} or {@link BlameRule#BLOCKED_SERVICE} explains why they are down.
    */
   DOWN(/* isOnlyForGuesses= */ true) {
     @Override

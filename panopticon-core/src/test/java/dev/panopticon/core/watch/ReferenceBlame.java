@@ -58,6 +58,7 @@ final class ReferenceBlame {
                     own.component().equals(effect.component())
                         && own.check().equals("up")
                         && !effect.rating().isWorseThan(own.rating())
+                        && certainCauses(own).isEmpty()
                         && brokenMachines(own).isEmpty()
                         && awaited(own).isEmpty());
     if (certainCauses(effect).isEmpty() && !effect.isSymptom()) {

@@ -78,7 +78,11 @@ class RootCausePropertiesTest {
   }
 
   @ParameterizedTest(name = "{0}")
-  @CsvSource({"an old cause still fails requests, 67", "an instance waits for a dependency, 333"})
+  @CsvSource({
+    "an old cause still fails requests, 67",
+    "an instance waits for a dependency, 333",
+    "a known dependency stops an instance long after the first symptom, 9561204507393"
+  })
   void watch_rareScene_hasTheRootCausesOfTheModel(String name, long seed) {
     watch_faultsThatLast_hasTheRootCausesOfTheModel(seed);
   }
