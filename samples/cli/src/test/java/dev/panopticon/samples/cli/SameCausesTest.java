@@ -92,6 +92,11 @@ class SameCausesTest {
     generatedState_hasTheSameCausesEverywhere(-12);
   }
 
+  @Test
+  void outageThatALostNodeAndAGuessExplain_hasTheAlertOfTheNode() throws Exception {
+    generatedState_hasTheSameCausesEverywhere(-8731);
+  }
+
   private static void compare(ClusterStatus status, String command) throws Exception {
     List<Cause> causes = status.causes();
     List<String> sentences = causes.stream().map(Cause::sentence).toList();
@@ -115,7 +120,10 @@ class SameCausesTest {
           .hasSameElementsAs(
               causes.stream()
                   .flatMap(cause -> cause.byNode().stream())
-                  .filter(node -> !node.roots().isEmpty())
+                  .filter(
+                      node ->
+                          !node.roots().isEmpty()
+                              || guessedOutages(status).anyMatch(node.explains()::contains))
                   .flatMap(node -> node.nodes().stream())
                   .toList());
     }
