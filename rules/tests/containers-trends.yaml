@@ -59,3 +59,18 @@ tests:
   cAdvisor is no target any more:
     remove: [up]
     expect: { containers-trends/up: critical }
+  a blind cAdvisor stops answering, and sees its containers when it is back:
+    add: { 'up{job="cadvisor",instance="b:8080"}': 1 }
+    steps:
+      - { at: 1m, answer: { containers-trends/sight: 'blind{instance="a:8080"} 1' } }
+      - { at: 2m, expect: { containers-trends/sight: warning } }
+      - { at: 3m, set: { 'up{instance="a:8080"}': 0 }, answer: { containers-trends/sight: "# no sample" } }
+      - { at: 10m, expect: { containers-trends/sight: warning } }
+      - { at: 11m, set: { 'up{instance="a:8080"}': 1 } }
+      - { at: 15m, expect: { containers-trends/sight: healthy } }
+  a blind cAdvisor sees its containers again:
+    steps:
+      - { at: 1m, answer: { containers-trends/sight: 'blind{instance="a:8080"} 1' } }
+      - { at: 2m, expect: { containers-trends/sight: warning } }
+      - { at: 3m, answer: { containers-trends/sight: "# no sample" } }
+      - { at: 4m, expect: { containers-trends/sight: healthy } }
