@@ -173,7 +173,10 @@ record LostSamples(CheckStatus raw, CheckSamples samples) {
       voter.instances().forEach((query, from) -> sources.add(SampleOrigin.reporting(query, from)));
       for (SampleOrigin origin : sources) {
         // If samples arrive without a target, its absence will not show that they are lost.
-        if (hadFailed.contains(origin) || samples.scrape(origin) != Scrape.MISSING) {
+        // The absence of a metric still will.
+        if (hadFailed.contains(origin)
+            || samples.isMetric(origin.query())
+            || samples.scrape(origin) != Scrape.MISSING) {
           failing
               .computeIfAbsent(origin, first -> new HashMap<>())
               .put(voter.voter(), voter.rating());

@@ -12,6 +12,7 @@ import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.RecordedSamples;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -70,6 +72,38 @@ class LostSamplesTest {
     assertThat(statuses.get(statuses.size() - 1).unmeasured())
         .isEqualTo(
             isListed ? "Not measured: hosts/disk (b) has lost samples that it used to have." : "");
+  }
+
+  /** Samples that are pushed or federated can arrive without the series {@code up}. */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "the target is known,                   true,  fmmg, ccch",
+    "no target is known,                    false, fmmg, ccch",
+    "a repair needs no known target either, false, fgg,  chh"
+  })
+  void rating_resultImprovesBecauseItsMetricIsDropped_stays(
+      String name, boolean hasTarget, String minutes, String expected) {
+    Query metric = Query.of("free_bytes{job=\"node\"}");
+    Cluster cluster = cluster(disk(true).lastingMetrics(Map.of("free_bytes", metric)).build());
+    StatusTracker tracker = StatusTracker.create();
+    StringBuilder shown = new StringBuilder();
+
+    for (int i = 0; i < minutes.length(); i++) {
+      char state = minutes.charAt(i);
+      List<Sample> samples = new ArrayList<>(List.of(sample("free", "b", state == 'f' ? 0 : 1)));
+      if (state != 'm') {
+        samples.add(sample("free_bytes", "b", 1));
+      }
+      if (hasTarget) {
+        samples.add(sample("up", "b", 1));
+      }
+      Snapshot snapshot =
+          RecordedSamples.of(samples, START.plusSeconds(60L * i)).fetch(cluster.queries());
+      ClusterStatus status = tracker.track(cluster, snapshot).orElseThrow().status();
+      shown.append(status.ratingOf("hosts/disk").word().charAt(0));
+    }
+
+    assertThat(shown).hasToString(expected);
   }
 
   @Test
