@@ -156,7 +156,7 @@ public final class AlertSender {
       sentChanges = notice.changes();
       sentAt = now;
       List<Alert> dropped = dropped(sent.firing());
-      others.accepted(without(dropped, sent));
+      others.accepted(without(dropped, sent), now);
       noteAccepted(without(dropped, notice));
       isDropping = !dropped.isEmpty();
       return isDropping

@@ -26,6 +26,9 @@ final class OtherReplicas {
   /** The alerts that were firing after the last request, with their {@link Alert#seenAt}. */
   private final Map<Alert.Name, Instant> firing = new HashMap<>();
 
+  /** The time at which resolved alerts were first accepted, by the change that ended them. */
+  private final Map<Long, Instant> waitingSince = new HashMap<>();
+
   /** When another replica was last known to be without its source. */
   private Instant blindAt = Instant.EPOCH;
 
@@ -55,10 +58,13 @@ final class OtherReplicas {
   }
 
   /** Records what the Alertmanager has accepted from this replica. */
-  void accepted(ActiveAlerts.Notice notice) {
+  void accepted(ActiveAlerts.Notice notice, Instant now) {
     acceptedChanges = notice.changes();
     notice.firing().forEach(alert -> firing.put(alert.name(), alert.seenAt()));
-    notice.resolved().forEach(one -> firing.remove(one.alert().name()));
+    for (ActiveAlerts.Resolved one : notice.resolved()) {
+      firing.remove(one.alert().name());
+      waitingSince.putIfAbsent(one.change(), now);
+    }
   }
 
   /**
@@ -75,6 +81,9 @@ final class OtherReplicas {
       Optional<Duration> groupInterval,
       Instant now) {
     Set<Alert.Name> replaced = replacedByOthers(notice);
+    waitingSince
+        .keySet()
+        .retainAll(notice.resolved().stream().map(ActiveAlerts.Resolved::change).toList());
     ended
         .keySet()
         .retainAll(notice.firing().stream().filter(this::staysEnded).map(Alert::name).toList());
@@ -110,7 +119,8 @@ final class OtherReplicas {
                 one ->
                     one.change() > acceptedChanges
                         || firing.containsKey(one.alert().name())
-                        || one.at()
+                        || waitingSince
+                            .getOrDefault(one.change(), one.at())
                             .isAfter(ending.getOrDefault(one.alert().name().fault(), Instant.MAX))
                         || (!groups.contains(one.alert().name().fault())
                             && needsRepeating.test(one.alert().name())))
