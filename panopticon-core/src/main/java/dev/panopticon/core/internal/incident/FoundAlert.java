@@ -70,11 +70,12 @@ public record FoundAlert(
                                     && one.alerts.values().stream().allMatch(isReplaceable))
                         .findFirst())
             .orElseGet(() -> TrackedIncident.open(cause(), Times.min(alert.since(), at), all));
+    boolean isKnown = home.alerts.containsKey(alert.component());
     for (TrackedIncident incident : all) {
       boolean isReplaced = incident.equals(home) || hasReplaceable(incident, isReplaceable);
       for (TrackedFailure failure : List.copyOf(incident.failures)) {
         if (failure.component().equals(alert.component())
-            && (isReplaced || !failure.isAnnounced() || hasEndedSince(failure))) {
+            && (isReplaced || lacksAlert(failure, isKnown) || hasEndedSince(failure))) {
           assign(failure, home);
         }
       }
@@ -90,6 +91,11 @@ public record FoundAlert(
   private boolean hasReplaceable(TrackedIncident incident, Predicate<Alert> isReplaceable) {
     Alert own = incident.alerts.get(alert.component());
     return own != null && isReplaceable.test(own) && matches(incident.toIncident(), own);
+  }
+
+  /** If the incidents already have this alert, a failure that another one covers stays there. */
+  private static boolean lacksAlert(TrackedFailure failure, boolean isKnown) {
+    return !failure.isAnnounced() && !(isKnown && failure.notice == Notice.COVERED);
   }
 
   private boolean hasEndedSince(TrackedFailure failure) {

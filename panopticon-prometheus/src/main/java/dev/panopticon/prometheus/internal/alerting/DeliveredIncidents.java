@@ -135,16 +135,21 @@ final class DeliveredIncidents {
   /** Continues the alerts of another process, and repeats the latest round with them. */
   void takeOver(List<Alert> found, Predicate<Incident.Alert> isUnlisted, Round round) {
     for (Alert alert : found) {
-      // An alert that began well after an acknowledgement has notified by itself.
       acknowledged.computeIfPresent(
-          alert.name().component(),
-          (id, one) ->
-              one.hasEnded() && one.at().plus(options().grace()).isBefore(alert.startsAt())
-                  ? null
-                  : one);
+          alert.name().component(), (id, one) -> wouldPageTwice(one, alert) ? null : one);
       incidents = withTimeOfPage(alert).addTo(incidents, isUnlisted, round.status().at());
     }
     incidents = round.incidentsAfter(incidents, options());
+  }
+
+  /**
+   * An alert that began well after an acknowledgement has notified by itself, so the end of that
+   * acknowledgement must not reopen it. One that was reopened since is left alone anyway.
+   */
+  private boolean wouldPageTwice(Acknowledged one, Alert alert) {
+    return one.hasEnded()
+        && one.at().plus(options().grace()).isBefore(alert.startsAt())
+        && alert.name().reopened().filter(one.at()::isBefore).isEmpty();
   }
 
   /** Alertmanager knows when a fault began. Only a saved state knows that it paged later. */

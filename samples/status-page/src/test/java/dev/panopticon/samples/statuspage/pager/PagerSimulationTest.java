@@ -75,6 +75,7 @@ class PagerSimulationTest {
           after a page that came late | prometheus down, wait, release flawed, prometheus up, release bad, wait, page down, settle, settle, settle, wait, page up, settle, fail probe blog, settle, fail proxy cart, %ssettle, fail proxy search, later, wait
           before the last alert ends  | release flawed, wait, fail proxy cart, settle, release bad, wait, release good, %ssettle, repair proxy cart, settle
           as a target fails again     | fail probe login, fail probe blog, settle, wait, wait, wait, repair probe login, settle, settle, wait, fail probe login, %swait, repair-all, settle
+          beside a covered warning    | lose node1, settle, acknowledge web, lose node3, wait, wait, repair db node3, %swait
           """)
   void restart_atARareMoment_changesNoNotification(String name, String story) {
     assertThat(received(List.of(story.formatted("restart, ").split(", ", -1))))
