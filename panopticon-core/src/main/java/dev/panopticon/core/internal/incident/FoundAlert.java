@@ -22,9 +22,10 @@ import java.util.function.Predicate;
  *
  * @param checks its failing checks; empty if it does not name them
  * @param targets the failing targets of each check, if it names them
+ * @param seenAt when its sender last measured the fault; the epoch if that is not known
  */
 public record FoundAlert(
-    Alert alert, Map<String, Rating> checks, Map<String, List<String>> targets) {
+    Alert alert, Map<String, Rating> checks, Map<String, List<String>> targets, Instant seenAt) {
 
   /** Returns whether an alert of an incident reports the same failure, or is in the same group. */
   public boolean matches(Incident incident, Alert own) {
@@ -83,6 +84,9 @@ public record FoundAlert(
         incident.alerts.remove(alert.component());
       }
     }
+    if (!isKnown) {
+      resumeReturnedFailures(home, at);
+    }
     addUnseenFailures(home, at);
     replaceAlert(home, isReplaceable);
     return all.stream().map(TrackedIncident::toIncident).toList();
@@ -122,6 +126,18 @@ public record FoundAlert(
     } else if (failure.isAnnounced()
         && ((failure.isFailing() && failure.returns == 0) || !home.equals(failure.incident))) {
       failure.notice = Notice.WAITING;
+    }
+  }
+
+  /** An end that was seen here is outdated if the sender has measured the fault well after it. */
+  private void resumeReturnedFailures(TrackedIncident home, Instant at) {
+    for (TrackedFailure failure : home.announced(alert.component())) {
+      if (!failure.lasts()
+          && reports(failure.place)
+          && failure.changedAt.plus(Times.REPLICA_LAG).isBefore(seenAt)) {
+        failure.state = State.UNSEEN;
+        failure.changedAt = at;
+      }
     }
   }
 

@@ -182,7 +182,8 @@ record Alert(
         new Incident.Alert(
             name.component(), severity(), name.custom(), name.group(), startsAt, name.reopened()),
         evidence.checks(),
-        evidence.targets());
+        evidence.targets(),
+        seenAt);
   }
 
   Alert startedAt(Instant start) {

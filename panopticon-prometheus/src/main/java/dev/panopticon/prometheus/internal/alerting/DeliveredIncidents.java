@@ -159,7 +159,7 @@ final class DeliveredIncidents {
         .filter(own -> Alert.Name.of(listed.name().cluster(), own).equals(listed.name()))
         .filter(own -> own.since().isAfter(found.alert().since()))
         .findFirst()
-        .map(own -> new FoundAlert(own, found.checks(), found.targets()))
+        .map(own -> new FoundAlert(own, found.checks(), found.targets(), found.seenAt()))
         .orElse(found);
   }
 

@@ -44,6 +44,9 @@ class PairSimulationTest {
           fail, 2, acknowledge a, blind a, repair, 7, fail, see a, 4       | db     | FRFF?
           fail, 1, acknowledge a, 1, kill a, repair, 7, fail, start a, 4   | db     | FRFF?
           fail, 4, blind b, 2, repair, 20, fail, 4, repair, 4, see b, 4    | db     | FRFR
+          fail, 7, repair, blind a, 2, blind b, fail, see a, 1, blind a, 9 | db     | FRF
+          fail, 4, blind a, repair, 3, blind b, fail, see a, 3, kill a, 20 | db     | FRF
+          fail, 4, blind a, repair, 3, blind b, fail, see a, 3, kill a, 6, repair, see b, 6 | db | FRFR
           fail, 4, repair, 4, blind a, fail, 20                            | db     | FRF
           blind a, fail, 4, kill b, repair, see a, 6                       | db     | FR
           kill b, fail, 4, blind a, 2, crash, 70                           | db     | FF
