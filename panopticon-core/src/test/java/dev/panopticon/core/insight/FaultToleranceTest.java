@@ -174,7 +174,7 @@ class FaultToleranceTest {
     return lost -> cluster.evaluate(loss.without(lost, snapshot.answers().keySet()));
   }
 
-  /** Every name in the answers of checks that a what-if without it knows. */
+  /** Every name in the answers of checks whose loss takes a sample away. */
   private static Set<String> known(ClusterStatus status) {
     Set<String> names = new TreeSet<>();
     for (Query query : status.cluster().queries()) {
@@ -184,15 +184,13 @@ class FaultToleranceTest {
             .forEach(s -> s.labels().forEach((label, value) -> names.add(Voters.host(value))));
       }
     }
-    names.removeIf(
-        name ->
-            status
-                .whatIf(WhatIf.without(name))
-                .remarks()
-                .contains(
-                    "no sample comes from the host %s, so the effect of losing it is unknown"
-                        .formatted(name)));
+    names.removeIf(name -> !hasLostSamples(status.whatIf(WhatIf.without(name))));
     return names;
+  }
+
+  private static boolean hasLostSamples(ClusterStatus status) {
+    return status.scenario().snapshot().answers().values().stream()
+        .anyMatch(answer -> answer instanceof Answer.Samples found && !found.lost().isEmpty());
   }
 
   private static Set<Set<String>> critical(ClusterStatus status, Collection<String> nodes) {
