@@ -39,6 +39,9 @@ record IncidentTraffic(Incident incident, Component component) {
 
   /** Returns the entries of {@code traffic}, or none if they cannot express the changes. */
   Map<String, String> statements() {
+    if (hasTargetDown()) {
+      return Map.of();
+    }
     if (checks().anyMatch(check -> isChanged(check, RECENT.name(Window.REQUESTS)))) {
       return rate();
     }
@@ -66,6 +69,14 @@ record IncidentTraffic(Incident incident, Component component) {
                   statements.put(path(check) + (uneven.isEmpty() ? "" : labels), fact));
     }
     return statements;
+  }
+
+  /** A test gives no requests to such a target, but the incident keeps those of the recording. */
+  private boolean hasTargetDown() {
+    return component.checks().stream()
+        .flatMap(check -> check.queries().stream())
+        .flatMap(query -> IncidentDraft.samples(incident.snapshot(), query).stream())
+        .anyMatch(sample -> sample.labels().metric().equals("up") && sample.value() == 0);
   }
 
   /** Describes a change of all requests, if none of them fail and their durations stay the same. */

@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.sample.Answer;
+import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.RecordedSamples;
+import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleText;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.RuleFiles;
@@ -16,9 +19,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import net.jqwik.api.RandomGenerator;
@@ -46,6 +52,9 @@ class RequestIncidentsTest {
             latency: { durations: 't{job="${name}"}', by: whole-cluster, healthy: 1s }
             traffic: { steady: 'r{job="${name}"}', by: whole-cluster }
       """;
+
+  private static final String BY_INSTANCE =
+      "      pods: { requests: 'r{job=\"${name}\"}', failed: { code: 5.. }, healthy: 9% }";
 
   private static final String TESTS =
       """
@@ -111,9 +120,7 @@ class RequestIncidentsTest {
 
   @Test
   void everyIncident_pastedAsATest_hasTheSameRating() throws IOException {
-    String byInstance =
-        "      pods: { requests: 'r{job=\"${name}\"}', failed: { code: 5.. }, healthy: 9% }";
-    List<Incident> all = some(incidents(RULES + byInstance), 100);
+    List<Incident> all = some(incidents(RULES + BY_INSTANCE), 100);
 
     assertThat(all)
         .map(Incident::toString)
@@ -123,6 +130,34 @@ class RequestIncidentsTest {
           .as(incident.explain())
           .doesNotThrowAnyException();
     }
+  }
+
+  @Test
+  void incident_requestsFailWhileTheirTargetsAreDown_printsATestThatPasses() throws IOException {
+    Incident failing =
+        some(incidents(RULES + BY_INSTANCE).inCheck("pay/pods").between(0.5, 0.5), 50).stream()
+            .filter(one -> one.toString().contains("instance="))
+            .findFirst()
+            .orElseThrow();
+    Map<Query, Answer> answers = new LinkedHashMap<>(failing.snapshot().answers());
+    List<Sample> down = new ArrayList<>();
+    for (Query query : failing.cluster().orElseThrow().queries()) {
+      if (query.text().matches("up\\{.*pay.*")) {
+        List<Sample> targets = IncidentDraft.samples(failing.snapshot(), query);
+        down.addAll(targets.stream().map(one -> Sample.of(one.labels(), 0)).toList());
+        answers.put(query, Answer.of(down));
+      }
+    }
+    Incident both =
+        new Incident(
+            Set.of(),
+            down,
+            failing.snapshot().with(answers),
+            failing.cluster(),
+            failing.computed());
+
+    assertThat(down).hasSize(3);
+    test(both.explain()).verifyStrictly();
   }
 
   @Test
