@@ -60,6 +60,14 @@ class ExpositionReaderTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {" ", "\t", " \t "})
+  void classicLine_thatIsIndented_isReadWithoutTheBlanks(String blanks) {
+    String text = blanks + "m 1\n" + blanks + "n{} 2\n";
+
+    assertThat(SampleText.print(classic(text))).isEqualTo("m 1\nn 2\n");
+  }
+
+  @ParameterizedTest
   @ValueSource(
       strings = {
         "",

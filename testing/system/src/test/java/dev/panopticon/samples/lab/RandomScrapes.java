@@ -99,6 +99,9 @@ final class RandomScrapes {
   private static final Pattern NEW_IN_PROMETHEUS_3 =
       Pattern.compile("(?<!=\")[{,]\\s*\"|(?m)^(?!\\w*(_total|_bucket)\\b).* # \\{");
 
+  /** Prometheus 2.42 fails such a scrape, and Prometheus 3 makes the blanks part of the name. */
+  private static final Pattern INDENTED_SAMPLE = Pattern.compile("(?md)^[ \\t]+[^ \\t\\n#]");
+
   private final Random random;
   private final boolean isOpenMetrics;
   private final long now;
@@ -117,14 +120,15 @@ final class RandomScrapes {
   /** Returns a text that all versions of Prometheus read alike. */
   byte[] next() {
     byte[] text = any();
-    while (isNewInPrometheus3(new String(text, StandardCharsets.ISO_8859_1))) {
+    while (dependsOnVersion(new String(text, StandardCharsets.ISO_8859_1))) {
       text = any();
     }
     return text;
   }
 
-  private boolean isNewInPrometheus3(String text) {
-    return NEW_IN_PROMETHEUS_3.matcher(text).find() || (isOpenMetrics && text.contains(",}"));
+  private boolean dependsOnVersion(String text) {
+    return NEW_IN_PROMETHEUS_3.matcher(text).find()
+        || (isOpenMetrics ? text.contains(",}") : INDENTED_SAMPLE.matcher(text).find());
   }
 
   private byte[] any() {
