@@ -227,6 +227,17 @@ public final class ActiveAlerts {
   }
 
   /**
+   * Returns whether an earlier run of this replica began a listed alert, and nobody has sent it
+   * since. Once it is due again, another replica may have been the sender.
+   */
+  synchronized boolean wasJustBegun(Alert listed) {
+    return incidents
+        .restored(listed.name())
+        .filter(own -> listed.seenAt().isBefore(own.since().plus(settings.resendEvery())))
+        .isPresent();
+  }
+
+  /**
    * Follows the alerts of other replicas. One for a fault that this replica would report under
    * other labels replaces its own. One whose sender has died or lost its source is taken over.
    *

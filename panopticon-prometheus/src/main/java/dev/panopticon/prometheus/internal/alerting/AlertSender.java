@@ -260,6 +260,7 @@ public final class AlertSender {
     List<Alert> found = AlertJson.read(listed);
     if (!hasAdopted) {
       alerts.adopt(found, now);
+      found.stream().filter(alerts::wasJustBegun).forEach(others::acceptedEarlier);
     }
     List<JsonValue> silenced =
         listed.stream()

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
@@ -155,12 +156,17 @@ final class DeliveredIncidents {
   /** Alertmanager knows when a fault began. Only a saved state knows that it paged later. */
   private FoundAlert withTimeOfPage(Alert listed) {
     FoundAlert found = listed.asFound();
-    return restored.stream()
-        .filter(own -> Alert.Name.of(listed.name().cluster(), own).equals(listed.name()))
+    return restored(listed.name())
         .filter(own -> own.since().isAfter(found.alert().since()))
-        .findFirst()
         .map(own -> new FoundAlert(own, found.checks(), found.targets(), found.seenAt()))
         .orElse(found);
+  }
+
+  /** Returns the alert of this name that the tracker had before the first round. */
+  Optional<Incident.Alert> restored(Alert.Name name) {
+    return restored.stream()
+        .filter(own -> Alert.Name.of(name.cluster(), own).equals(name))
+        .findFirst();
   }
 
   private PagingOptions options() {

@@ -57,6 +57,11 @@ final class OtherReplicas {
     names.forEach(name -> ended.put(name, now));
   }
 
+  /** Records that the Alertmanager has a listed alert from an earlier run of this replica. */
+  void acceptedEarlier(Alert listed) {
+    firing.put(listed.name(), listed.seenAt());
+  }
+
   /** Records what the Alertmanager has accepted from this replica. */
   void accepted(ActiveAlerts.Notice notice, Instant now) {
     acceptedChanges = notice.changes();

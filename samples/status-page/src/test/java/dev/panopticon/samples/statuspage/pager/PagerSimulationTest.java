@@ -76,6 +76,7 @@ class PagerSimulationTest {
           before the last alert ends  | release flawed, wait, fail proxy cart, settle, release bad, wait, release good, %ssettle, repair proxy cart, settle
           as a target fails again     | fail probe login, fail probe blog, settle, wait, wait, wait, repair probe login, settle, settle, wait, fail probe login, %swait, repair-all, settle
           beside a covered warning    | lose node1, settle, acknowledge web, lose node3, wait, wait, repair db node3, %swait
+          within a brief gap          | maintain db, settle, lose node2, later, settle, lose node1, wait, prometheus down, wait, prometheus up, wait, timeout db, wait, answer db, %swait
           """)
   void restart_atARareMoment_changesNoNotification(String name, String story) {
     assertThat(received(List.of(story.formatted("restart, ").split(", ", -1))))

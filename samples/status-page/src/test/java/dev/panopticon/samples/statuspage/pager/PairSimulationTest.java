@@ -52,6 +52,8 @@ class PairSimulationTest {
           kill b, fail, 4, blind a, 2, crash, 70                           | db     | FF
           disk-low, 15, instance-down, 6                                   | db     | FF
           blind a, blind b, 4, see a, 6, replace a, 6, see b, 6            | source | FR
+          blind a, blind b, 4, kill a, see a, start a, 6, see b, 6         | source | FR
+          blind a, blind b, 1, kill a, 9, see a, start a, 6, see b, 6      | source | FR
           blind a, 4, kill a, 6                                            | source | FR
           """)
   void story_givesTheseNotifications(String events, String group, String expected) {
