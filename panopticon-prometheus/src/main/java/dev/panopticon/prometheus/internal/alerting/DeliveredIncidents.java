@@ -137,7 +137,8 @@ final class DeliveredIncidents {
   void takeOver(List<Alert> found, Predicate<Incident.Alert> isUnlisted, Round round) {
     for (Alert alert : found) {
       acknowledged.computeIfPresent(
-          alert.name().component(), (id, one) -> wouldPageTwice(one, alert) ? null : one);
+          alert.name().component(),
+          (id, one) -> wouldPageTwice(one, alert) ? null : endedIfReopened(one, alert));
       incidents = withTimeOfPage(alert).addTo(incidents, isUnlisted, round.status().at());
     }
     incidents = round.incidentsAfter(incidents, options());
@@ -151,6 +152,16 @@ final class DeliveredIncidents {
     return one.hasEnded()
         && one.at().plus(options().grace()).isBefore(alert.startsAt())
         && alert.name().reopened().filter(one.at()::isBefore).isEmpty();
+  }
+
+  /**
+   * After a start, the host may pass an acknowledgement that has ended, although the fault that
+   * exceeded it is over. The label of an alert that its end has reopened still shows that.
+   */
+  private static Acknowledged endedIfReopened(Acknowledged one, Alert alert) {
+    return alert.name().reopened().filter(one.at().plusMillis(1)::equals).isPresent()
+        ? Acknowledged.ended(one.at())
+        : one;
   }
 
   /** Alertmanager knows when a fault began. Only a saved state knows that it paged later. */
