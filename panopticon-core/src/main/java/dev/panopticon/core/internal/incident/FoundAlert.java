@@ -40,10 +40,20 @@ public record FoundAlert(
         && ((checks.isEmpty() && nodes.isEmpty())
             || checks.containsKey(place.check())
             || (NodeOwners.isOfOwner(place) && !nodes.isEmpty()))
-        && targets.getOrDefault(place.check(), List.of(place.target())).contains(place.target())
+        && hasTargetOf(place)
         && (nodes.isEmpty()
             || place.nodes().isEmpty()
             || !Collections.disjoint(nodes, place.nodes()));
+  }
+
+  private boolean hasTargetOf(Place place) {
+    return targets.getOrDefault(place.check(), List.of(place.target())).contains(place.target());
+  }
+
+  /** A warning lasts when its check turns critical, even if that happens on another node. */
+  private boolean reportsWorse(TrackedFailure failure) {
+    Rating reported = checks.getOrDefault(failure.place.check(), Rating.HEALTHY);
+    return reported.isWorseThan(failure.severity) && hasTargetOf(failure.place);
   }
 
   /**
@@ -71,9 +81,13 @@ public record FoundAlert(
                                     && one.alerts.values().stream().allMatch(isReplaceable))
                         .findFirst())
             .orElseGet(() -> TrackedIncident.open(cause(), Times.min(alert.since(), at), all));
-    boolean isKnown = home.alerts.containsKey(alert.component());
+    Alert known = home.alerts.get(alert.component());
+    boolean isKnown = known != null;
+    // If the incidents have this very alert, they began any other of its component as news.
+    boolean isOwn = known != null && !isReplaceable.test(known);
     for (TrackedIncident incident : all) {
-      boolean isReplaced = incident.equals(home) || hasReplaceable(incident, isReplaceable);
+      boolean isReplaced =
+          incident.equals(home) || (!isOwn && hasReplaceable(incident, isReplaceable));
       for (TrackedFailure failure : List.copyOf(incident.failures)) {
         if (failure.component().equals(alert.component())
             && (isReplaced || lacksAlert(failure, isKnown) || hasEndedSince(failure))) {
@@ -124,7 +138,8 @@ public record FoundAlert(
       failure.notice = Notice.ANNOUNCED;
       failure.moveTo(home);
     } else if (failure.isAnnounced()
-        && ((failure.isFailing() && failure.returns == 0) || !home.equals(failure.incident))) {
+        && ((failure.isFailing() && failure.returns == 0 && !reportsWorse(failure))
+            || !home.equals(failure.incident))) {
       failure.notice = Notice.WAITING;
     }
   }

@@ -77,7 +77,9 @@ class PagerSimulationTest {
           as a target fails again     | fail probe login, fail probe blog, settle, wait, wait, wait, repair probe login, settle, settle, wait, fail probe login, %swait, repair-all, settle
           beside a covered warning    | lose node1, settle, acknowledge web, lose node3, wait, wait, repair db node3, %swait
           within a brief gap          | maintain db, settle, lose node2, later, settle, lose node1, wait, prometheus down, wait, prometheus up, wait, timeout db, wait, answer db, %swait
+          after a second lost node    | lose node2, settle, lose node1, prometheus down, wait, prometheus up, wait, wait, %swait
           as an exceeding fault ends  | disk low, settle, acknowledge db, lose node2, settle, return node2, %swait
+          as a second outage begins   | fail cache node1, lose node2, settle, return node2, wait, wait, release flawed, wait, %swait
           """)
   void restart_atARareMoment_changesNoNotification(String name, String story) {
     assertThat(received(List.of(story.formatted("restart, ").split(", ", -1))))
