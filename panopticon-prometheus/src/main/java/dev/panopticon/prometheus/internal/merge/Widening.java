@@ -64,17 +64,32 @@ final class Widening {
    */
   record Widened(String text, String key, boolean isKeyAdded) {}
 
+  /** Whether a part of the query returns a series without any label. */
+  private enum Total {
+    NEVER,
+    MAYBE,
+    ALWAYS;
+
+    Total or(Total other) {
+      return this == other ? this : MAYBE;
+    }
+  }
+
   /**
    * A rewritten part of the query.
    *
    * @param hasKey whether the series of the original part have the key label too
-   * @param mayBeTotal whether the original part may return a series without any label
+   * @param total whether the original part returns a series without any label
    * @param toCopy the matcher whose value has not been copied into the key label yet
    */
-  private record Part(
-      String text, boolean hasKey, boolean mayBeTotal, @Nullable ValueMatcher toCopy) {
+  private record Part(String text, boolean hasKey, Total total, @Nullable ValueMatcher toCopy) {
     Part withText(String changed) {
-      return new Part(changed, hasKey, mayBeTotal, toCopy);
+      return new Part(changed, hasKey, total, toCopy);
+    }
+
+    /** Returns this part after an operation that may give its series further labels. */
+    Part labelled() {
+      return new Part(text, hasKey, total.or(Total.NEVER), toCopy);
     }
   }
 
@@ -131,7 +146,7 @@ final class Widening {
     String text =
         "label_replace(%s, \"%s\", \"$1\", %s, \"%s\")"
             .formatted(part.text(), key, Names.quoted(from.label()), from.valuePattern());
-    return new Part(text, false, part.mayBeTotal(), null);
+    return new Part(text, false, part.total(), null);
   }
 
   /** Rewrites a part that contains at least one of the matchers. */
@@ -169,7 +184,7 @@ final class Widening {
       edits.add(Edit.replace(matcher.written(), matcher.widened(values)));
     }
     return Optional.of(
-        new Part(query.with(selector, edits), !isCopy, false, isCopy ? first : null));
+        new Part(query.with(selector, edits), !isCopy, Total.NEVER, isCopy ? first : null));
   }
 
   private Optional<Part> call(Call call) {
@@ -191,14 +206,16 @@ final class Widening {
       int arguments = call.isAggregation() && !name.equals("quantile") ? 1 : 2;
       return call.operands().size() == arguments
               && call.operands().indexOf(operand) == arguments - 1
-          ? keyed(operand).flatMap(inner -> aggregation(call, inner))
+          ? keyed(operand)
+              .flatMap(inner -> aggregation(call, inner))
+              .map(part -> countsValues ? part.labelled() : part)
           : Optional.empty();
     }
     Optional<Part> inner =
         PER_SERIES.contains(name)
             ? rewrite(operand)
             : name.equals("label_replace") || name.equals("label_join")
-                ? keyed(operand).filter(part -> leavesKeyAlone(call, part))
+                ? keyed(operand).filter(part -> leavesKeyAlone(call, part)).map(Part::labelled)
                 : Optional.empty();
     return inner
         .filter(part -> call.grouping().isEmpty())
@@ -238,8 +255,8 @@ final class Widening {
     if (SELECTING.contains(call.name().toLowerCase(Locale.ROOT))) {
       return Optional.of(operand.withText(text)); // topk returns the series as they are
     }
-    boolean mayBeTotal = operand.mayBeTotal() || (isBy && grouping.labels().isEmpty());
-    return Optional.of(new Part(text, operand.hasKey() && (!isBy || isNamed), mayBeTotal, null));
+    Total total = isBy && grouping.labels().isEmpty() ? Total.ALWAYS : operand.total();
+    return Optional.of(new Part(text, operand.hasKey() && (!isBy || isNamed), total, null));
   }
 
   private Optional<Part> binary(Binary binary) {
@@ -271,7 +288,7 @@ final class Widening {
     boolean mustAgree = isCompared || binary.operator().equals("or");
     // VictoriaMetrics treats a series without labels as a scalar, which the key would prevent.
     boolean mayActAsScalar =
-        !isSet && binary.matching().isEmpty() && left.mayBeTotal() != right.mayBeTotal();
+        !isSet && binary.matching().isEmpty() && left.total().or(right.total()) == Total.MAYBE;
     if ((!isOn && isNamed)
         || (mustAgree && left.hasKey() != right.hasKey())
         || includesKey(binary)
@@ -280,15 +297,14 @@ final class Widening {
     }
     String text = write(binary, left.text(), isOn ? plusKey(matching) : matching, right.text());
     if (binary.operator().equals("or")) {
-      return Optional.of(
-          new Part(text, left.hasKey(), left.mayBeTotal() || right.mayBeTotal(), null));
+      return Optional.of(new Part(text, left.hasKey(), left.total().or(right.total()), null));
     }
     if (isSet || !join(binary).isEmpty()) {
-      return Optional.of((join(binary).equals("group_right") ? right : left).withText(text));
+      return Optional.of(joined(binary, join(binary).equals("group_right") ? right : left, text));
     }
     // One-to-one matching keeps only the labels that are compared.
-    boolean mayBeTotal = left.mayBeTotal() || (isOn && matching.labels().isEmpty());
-    return Optional.of(new Part(text, left.hasKey() && isCompared, mayBeTotal, null));
+    Total total = isOn && matching.labels().isEmpty() ? Total.ALWAYS : left.total();
+    return Optional.of(new Part(text, left.hasKey() && isCompared, total, null));
   }
 
   /**
@@ -312,10 +328,18 @@ final class Widening {
     }
     Grouping changed = isCopy && !isOn ? plusKey(matching) : matching;
     return Optional.of(
-        part.withText(
+        joined(
+            binary,
+            part,
             isLeft
                 ? write(binary, part.text(), changed, query.text(binary.right()))
                 : write(binary, query.text(binary.left()), changed, part.text())));
+  }
+
+  /** Returns the result of an operation that keeps the series of one side. */
+  private static Part joined(Binary binary, Part side, String text) {
+    boolean copiesLabels = !join(binary).isEmpty() && !binary.matching().get(1).labels().isEmpty();
+    return (copiesLabels ? side.labelled() : side).withText(text);
   }
 
   private static Grouping matching(Binary binary) {
