@@ -48,7 +48,7 @@ final class Widening {
               .split("\\s+"));
 
   private static final Set<String> SELECTING = Set.of("topk", "bottomk");
-  private static final Set<String> SET_OPERATORS = Set.of("and", "or", "unless");
+  static final Set<String> SET_OPERATORS = Set.of("and", "or", "unless");
 
   private final ParsedQuery query;
   private final List<ValueMatcher> matchers;
@@ -262,6 +262,9 @@ final class Widening {
   private Optional<Part> binary(Binary binary) {
     if (binary.hasFill()) {
       return Optional.empty(); // fill() makes up series
+    }
+    if (HiddenErrors.arePossibleIn(binary)) {
+      return Optional.empty();
     }
     if (varies(binary.left()) && varies(binary.right())) {
       return keyed(binary.left())
