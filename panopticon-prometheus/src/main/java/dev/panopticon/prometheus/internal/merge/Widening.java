@@ -47,6 +47,7 @@ final class Widening {
               .strip()
               .split("\\s+"));
 
+  private static final Grouping BUCKETS = new Grouping("without", List.of("le", "vmrange"));
   private static final Set<String> SELECTING = Set.of("topk", "bottomk");
   static final Set<String> SET_OPERATORS = Set.of("and", "or", "unless");
 
@@ -64,32 +65,25 @@ final class Widening {
    */
   record Widened(String text, String key, boolean isKeyAdded) {}
 
-  /** Whether a part of the query returns a series without any label. */
-  private enum Total {
-    NEVER,
-    MAYBE,
-    ALWAYS;
-
-    Total or(Total other) {
-      return this == other ? this : MAYBE;
-    }
-  }
-
   /**
    * A rewritten part of the query.
    *
    * @param hasKey whether the series of the original part have the key label too
-   * @param total whether the original part returns a series without any label
+   * @param totals the labels of the series of the original part
    * @param toCopy the matcher whose value has not been copied into the key label yet
    */
-  private record Part(String text, boolean hasKey, Total total, @Nullable ValueMatcher toCopy) {
+  private record Part(String text, boolean hasKey, Totals totals, @Nullable ValueMatcher toCopy) {
     Part withText(String changed) {
-      return new Part(changed, hasKey, total, toCopy);
+      return new Part(changed, hasKey, totals, toCopy);
     }
 
-    /** Returns this part after an operation that may give its series further labels. */
-    Part labelled() {
-      return new Part(text, hasKey, total.or(Total.NEVER), toCopy);
+    Part with(Totals changed) {
+      return new Part(text, hasKey, changed, toCopy);
+    }
+
+    /** Returns this part after a function has written the label that an argument names. */
+    Part plus(PromqlExpression label) {
+      return with(totals.plus(List.of(((Text) label).value())));
     }
   }
 
@@ -146,7 +140,7 @@ final class Widening {
     String text =
         "label_replace(%s, \"%s\", \"$1\", %s, \"%s\")"
             .formatted(part.text(), key, Names.quoted(from.label()), from.valuePattern());
-    return new Part(text, false, part.total(), null);
+    return new Part(text, false, part.totals(), null);
   }
 
   /** Rewrites a part that contains at least one of the matchers. */
@@ -184,7 +178,7 @@ final class Widening {
       edits.add(Edit.replace(matcher.written(), matcher.widened(values)));
     }
     return Optional.of(
-        new Part(query.with(selector, edits), !isCopy, Total.NEVER, isCopy ? first : null));
+        new Part(query.with(selector, edits), !isCopy, Totals.OF_SELECTOR, isCopy ? first : null));
   }
 
   private Optional<Part> call(Call call) {
@@ -208,17 +202,20 @@ final class Widening {
               && call.operands().indexOf(operand) == arguments - 1
           ? keyed(operand)
               .flatMap(inner -> aggregation(call, inner))
-              .map(part -> countsValues ? part.labelled() : part)
+              .map(part -> countsValues ? part.plus(call.operands().get(0)) : part)
           : Optional.empty();
     }
     Optional<Part> inner =
         PER_SERIES.contains(name)
             ? rewrite(operand)
             : name.equals("label_replace") || name.equals("label_join")
-                ? keyed(operand).filter(part -> leavesKeyAlone(call, part)).map(Part::labelled)
+                ? keyed(operand)
+                    .filter(part -> leavesKeyAlone(call, part))
+                    .map(part -> part.plus(call.operands().get(1)))
                 : Optional.empty();
     return inner
         .filter(part -> call.grouping().isEmpty())
+        .map(part -> name.startsWith("histogram_") ? part.with(part.totals().after(BUCKETS)) : part)
         .map(part -> part.withText(query.with(call, operand, part.text())));
   }
 
@@ -255,8 +252,8 @@ final class Widening {
     if (SELECTING.contains(call.name().toLowerCase(Locale.ROOT))) {
       return Optional.of(operand.withText(text)); // topk returns the series as they are
     }
-    Total total = isBy && grouping.labels().isEmpty() ? Total.ALWAYS : operand.total();
-    return Optional.of(new Part(text, operand.hasKey() && (!isBy || isNamed), total, null));
+    Totals totals = operand.totals().after(grouping);
+    return Optional.of(new Part(text, operand.hasKey() && (!isBy || isNamed), totals, null));
   }
 
   private Optional<Part> binary(Binary binary) {
@@ -289,9 +286,12 @@ final class Widening {
     boolean isCompared = isOn == isNamed;
     boolean isSet = SET_OPERATORS.contains(binary.operator());
     boolean mustAgree = isCompared || binary.operator().equals("or");
-    // VictoriaMetrics treats a series without labels as a scalar, which the key would prevent.
+    Totals ofBoth = left.totals().or(right.totals());
     boolean mayActAsScalar =
-        !isSet && binary.matching().isEmpty() && left.total().or(right.total()) == Total.MAYBE;
+        !isSet
+            && binary.matching().isEmpty()
+            && !left.hasKey()
+            && ofBoth.areMixed(matchers.stream().map(ValueMatcher::label).toList());
     if ((!isOn && isNamed)
         || (mustAgree && left.hasKey() != right.hasKey())
         || includesKey(binary)
@@ -300,14 +300,14 @@ final class Widening {
     }
     String text = write(binary, left.text(), isOn ? plusKey(matching) : matching, right.text());
     if (binary.operator().equals("or")) {
-      return Optional.of(new Part(text, left.hasKey(), left.total().or(right.total()), null));
+      return Optional.of(new Part(text, left.hasKey(), ofBoth, null));
     }
     if (isSet || !join(binary).isEmpty()) {
       return Optional.of(joined(binary, join(binary).equals("group_right") ? right : left, text));
     }
     // One-to-one matching keeps only the labels that are compared.
-    Total total = isOn && matching.labels().isEmpty() ? Total.ALWAYS : left.total();
-    return Optional.of(new Part(text, left.hasKey() && isCompared, total, null));
+    Totals totals = left.totals().after(matching);
+    return Optional.of(new Part(text, left.hasKey() && isCompared, totals, null));
   }
 
   /**
@@ -341,8 +341,8 @@ final class Widening {
 
   /** Returns the result of an operation that keeps the series of one side. */
   private static Part joined(Binary binary, Part side, String text) {
-    boolean copiesLabels = !join(binary).isEmpty() && !binary.matching().get(1).labels().isEmpty();
-    return (copiesLabels ? side.labelled() : side).withText(text);
+    List<String> copied = join(binary).isEmpty() ? List.of() : binary.matching().get(1).labels();
+    return side.with(side.totals().plus(copied)).withText(text);
   }
 
   private static Grouping matching(Binary binary) {

@@ -43,6 +43,7 @@ class MergedQueryTest {
           m{job="%"} unless on (i) n -> m{job=~"a|b"} unless on (i) n
           m{job="%"} * on (i) group_left (x) n{job="node"} -> m{job=~"a|b"} * on (i) group_left (x) n{job="node"}
           sum(m{job="%"}) / sum(n{job="%"} * on (i) group_left max by (i) (o)) -> sum by (job) (m{job=~"a|b"}) / sum by (job) (n{job=~"a|b"} * on (i) group_left () max by (i) (o))
+          histogram_quantile(0.9, sum by (le) (m{job="%"})) / max(n{job="%"}) -> histogram_quantile(0.9, sum by (le, job) (m{job=~"a|b"})) / max by (job) (n{job=~"a|b"})
           m{job="%"} > scalar(n) -> m{job=~"a|b"} > scalar(n)
           label_replace(m{job="%"}, "x", "$1", "job", "(.*)") -> label_replace(m{job=~"a|b"}, "x", "$1", "job", "(.*)")
           sum(m{job="%",namespace="%"}) -> sum by (job, namespace) (m{job=~"a|b",namespace=~"a|b"})
@@ -74,6 +75,9 @@ class MergedQueryTest {
         "label_replace(sum(m{job=\"%\"}), 'v', 'x', '', '') / sum(n{job=\"%\"})",
         "(sum(m{job=\"%\"}) * on () group_left (v) o) / sum(n{job=\"%\"})",
         "(m{job=\"%\"} or sum(m{job=\"%\"})) / sum(n{job=\"%\"})",
+        "histogram_quantile(0.9, sum by (le) (m{job=\"%\"})) * sum by (i) (n{job=\"%\"})",
+        "sum by (i) (sum by (v) (m{job=\"%\"})) * sum by (i) (n{job=\"%\"})",
+        "sum without (job, i) (m{job=\"%\"}) * sum by (i) (n{job=\"%\"})",
         "m{job=\"%\"} * (n + on (i) group_right o)",
         "sum(m{job=\"%\"} * on (i) group_left o) and sum(n{job=\"%\"})",
         "sum(m{job=\"%\"}) / sum(n{job=\"%\"} * on (i) group_left max by (i, v) (o))",
