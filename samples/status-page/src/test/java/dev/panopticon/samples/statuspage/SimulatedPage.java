@@ -36,7 +36,7 @@ public final class SimulatedPage {
   private static final String CLUSTER = "shop";
   private static final String OPERATOR = "ann";
 
-  private final SimulatedDisk disk = SimulatedDisk.empty();
+  private final SimulatedDisk disk;
   private final AlertmanagerApi alertmanager;
   private final Clock clock;
   private final String marker;
@@ -53,6 +53,7 @@ public final class SimulatedPage {
   }
 
   public SimulatedPage(AlertmanagerApi alertmanager, Clock clock, String marker) {
+    this.disk = SimulatedDisk.empty(marker);
     this.marker = marker;
     this.alertmanager = alertmanager;
     this.clock = clock;
