@@ -125,11 +125,11 @@ final class Failures {
    */
   private boolean mayOnlyPause(TrackedFailure failure) {
     Place place = failure.place;
-    boolean wasJustFound = failure.state == State.UNSEEN && failure.changedAt.equals(round.at);
-    Instant passesSince = failure.state == State.HELD ? round.at : failure.changedAt;
+    boolean isFirstPass = failure.state == State.UNSEEN || failure.state == State.HELD;
+    Instant passesSince = isFirstPass ? round.at : failure.changedAt;
     return failure.isCritical()
         && failure.isAnnounced()
-        && (wasJustFound || failure.state == State.HELD || failure.state == State.PASSING)
+        && (isFirstPass || failure.state == State.PASSING)
         && round.check(place).filter(one -> one.rating().isHealthy()).isPresent()
         && !round.ratings.since(place.component(), place.check()).isAfter(passesSince)
         && round.isWithin(
@@ -193,7 +193,7 @@ final class Failures {
         && (next == State.FAILING || next == State.HELD)) {
       failure.history = Recurrence.resumed(failure, round.at);
       noteReturn(failure, failure);
-    } else if (last == State.UNSEEN && next != last) {
+    } else if (last == State.UNSEEN && next != last && next != State.PASSING) {
       // A gap does not show that a failure has lasted without a pause.
       failure.returnedAt = failure.returnedAt.plus(Duration.between(failure.changedAt, round.at));
     } else if (last == State.PASSING && !round.isWithin(Times.MAX_PAUSE, failure.changedAt)) {

@@ -5,6 +5,7 @@ import dev.panopticon.core.incident.Incident.Alert;
 import dev.panopticon.core.internal.incident.PagingOptions.Acknowledged;
 import dev.panopticon.core.rating.Rating;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -82,8 +83,10 @@ record Recovery(
     }
     Duration first =
         Times.min(Times.oneAndAHalf(round.holdTime(ended.place)), Times.MAX_FIRST_PAUSE);
+    // A replica that has started after the page does not know whether the outage comes and goes.
+    Instant watchedSince = Times.max(incident.pagedAt, ended.returnedAt);
     boolean wasBrief =
-        isOfCause(ended) && !ended.changedAt.isAfter(incident.pagedAt.plus(first.multipliedBy(2)));
+        isOfCause(ended) && !ended.changedAt.isAfter(watchedSince.plus(first.multipliedBy(2)));
     // A check without a hold time is meant to follow each sample.
     boolean hasReturned = ended.returns >= (first.isZero() ? Worsening.FLAPPING_RETURNS : 1);
     return ((wasBrief || hasReturned) && round.isWithin(first, ended.changedAt))

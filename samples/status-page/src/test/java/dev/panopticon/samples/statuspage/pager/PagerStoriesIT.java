@@ -74,6 +74,15 @@ class PagerStoriesIT {
                 new Plan(Mishap.NONE, -1, -1, -1),
                 new Plan(Mishap.BLIND, 2_400, 2_430, -1))),
         Arguments.of(
+            "a replica that has missed the page gets one good sample under a silence",
+            List.of(new Outage(Outage.Kind.FLAKY_PROBE, 360, 840, 300, 300, 1_560)),
+            List.of(new Plan(Mishap.NONE, -1, -1, 600), new Plan(Mishap.STOPPED, 375, 675, -1))),
+        Arguments.of(
+            "the first sample of a replica after its gap is a good one, under a silence",
+            List.of(new Outage(Outage.Kind.FLAKY_STORE, 360, 840, 300, 300, 1_560)),
+            List.of(
+                new Plan(Mishap.STOPPED, 780, 1_080, 600), new Plan(Mishap.BLIND, 525, 645, -1))),
+        Arguments.of(
             "one replica still warns when the other sees the end",
             List.of(new Outage(Outage.Kind.FAILED_REQUESTS, 300, 1_500, 300, 300, 2_220)),
             List.of(
