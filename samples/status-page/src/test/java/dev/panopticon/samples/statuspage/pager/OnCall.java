@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * What the person on call has acknowledged and announced, and therefore which faults must reach the
@@ -89,8 +90,10 @@ final class OnCall {
   /**
    * Ends the acknowledgements of components that are healthy, or have a new or worse fault. A fault
    * whose rule returns is new, because the person could not see it.
+   *
+   * @param isNoNews whether a fault leaves an acknowledgement in place, although it is new
    */
-  void see(Shop shop, Shop polled, Set<Fault> hidden) {
+  void see(Shop shop, Shop polled, Set<Fault> hidden, Predicate<Fault> isNoNews) {
     acknowledgements
         .entrySet()
         .removeIf(
@@ -100,6 +103,7 @@ final class OnCall {
               return (unseen.containsAll(faults) && polled.faultsOf(entry.getKey()).isEmpty())
                   || faults.stream().anyMatch(one -> unseen.contains(one) && !hidden.contains(one))
                   || !faults.stream()
+                      .filter(isNoNews.negate())
                       .allMatch(
                           fault -> isInMaintenance(fault) || entry.getValue().covers(fault, shop));
             });

@@ -30,8 +30,8 @@ import java.util.function.Predicate;
  *       {@link PairSimulationTest} has the second replica.
  *   <li>A team gets at most two incidents and one shared one in five minutes. A shared one takes no
  *       outage after that time ({@link StormRule}).
- *   <li>The restart of a service whose own requests all fail opens no incident, and the
- *       acknowledged return of a failure that comes and goes does not page.
+ *   <li>The restart of a service whose own requests all fail opens no incident and ends no
+ *       acknowledgement. The acknowledged return of a failure that comes and goes does not page.
  * </ol>
  *
  * <p>No alert may fire without a reason. Two exceptions are Alertmanager's own: the critical alert
@@ -149,11 +149,13 @@ final class PagerRule {
         .removeIf(
             fault ->
                 onCall.hasAnnounced(fault.place()) && !onCall.hasAcknowledged(fault.component()));
+    // Each target has its own hold time, which is one step.
+    Set<Fault> waiting = shop.only(Fault::isOfTarget).without(seen.faults()).faults();
     seen = shop;
     hidden = shop.only(isRated.negate()).faults();
 
     isInGap = false;
-    onCall.see(shop, polled, hidden);
+    onCall.see(shop, polled, hidden, fault -> mayBeRestart(fault) || waiting.contains(fault));
   }
 
   private void noteNews(Shop shown, Shop polled) {

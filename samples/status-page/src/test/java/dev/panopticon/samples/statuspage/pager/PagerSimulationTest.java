@@ -86,6 +86,16 @@ class PagerSimulationTest {
         .isEqualTo(received(List.of(story.formatted("").split(", ", -1))));
   }
 
+  @Test
+  void lostInstance_ofAServiceThatFailsEntirely_keepsItsAcknowledgement() {
+    List<String> acknowledged = List.of("release bad", "settle", "acknowledge web");
+    List<String> restarted = new ArrayList<>(acknowledged);
+    restarted.add("fail web node3");
+
+    assertThat(play(Rules.SITE, Routing.DOCUMENTED, restarted)).isEmpty();
+    assertThat(received(restarted)).hasSize(1).isEqualTo(received(acknowledged));
+  }
+
   private static List<String> received(List<String> events) {
     Simulation simulation =
         new Simulation(Rules.SITE, Routing.DOCUMENTED, UnaryOperator.identity());
@@ -171,6 +181,10 @@ class PagerSimulationTest {
           the guess changes while a backend flaps   | fail web node3, lose node1, later, flap proxy search
           the same, from its first return on        | release flawed, later, disk full, fail probe blog, settle, disk low, flap proxy search
           a warning is blamed for an outage at first | fail cache node1, fail cache node2, disk full, wait, disk low
+          an instance outlasts an acknowledged outage | release bad, settle, acknowledge web, fail web node3, wait, wait, release good
+          an acknowledgement runs out in a restart  | release bad, settle, acknowledge web, lose node3, later
+          a further address fails for one round     | fail probe blog, settle, acknowledge probe, fail probe login, wait, repair probe login
+          the same, for its hold time               | fail probe blog, settle, acknowledge probe, fail probe login, wait, wait, repair probe login
           acknowledged during a brief improvement   | release bad, settle, release flawed, wait, acknowledge web, fail cache node1, fail cache node2
           the same, and it ends at once             | release bad, settle, release flawed, wait, acknowledge web, release bad
           the same, late in the acknowledgement     | release bad, wait, wait, release flawed, settle, acknowledge web, wait, wait, release bad
