@@ -45,15 +45,16 @@ final class CauseGraph {
     boolean isAnySilent = faults.stream().anyMatch(all::isSilentExporter);
     addNewTroubles();
     for (Trouble fault : faults) {
-      explain(fault, all);
-      if (isAnySilent && fault.isSymptom() && fault.isCritical()) {
+      List<Trouble> causes = explain(fault, all);
+      if (isAnySilent && fault.isSymptom() && isKnownOutage(fault, causes, all)) {
         notePassedOver(fault, all);
       }
     }
     breakCycles();
   }
 
-  private void explain(Trouble fault, Troubles all) {
+  /** Links a fault to its direct causes, and returns them. */
+  private List<Trouble> explain(Trouble fault, Troubles all) {
     for (BlameRule rule : BlameRule.values()) {
       List<Trouble> causes = rule.causes(fault, all);
       if (!causes.isEmpty()) {
@@ -64,9 +65,20 @@ final class CauseGraph {
           explains.get(cause.index()).set(fault.index());
           surelyExplains.get(cause.index()).set(fault.index(), !rule.isGuess(cause, fault));
         }
-        return;
+        return causes;
       }
     }
+    return List.of();
+  }
+
+  /**
+   * A symptom that can no longer be seen clears no exporter, unless a measured outage explains it.
+   */
+  private static boolean isKnownOutage(Trouble symptom, List<Trouble> causes, Troubles all) {
+    return symptom.isCritical()
+        && (symptom.isOwn()
+            || causes.stream()
+                .anyMatch(one -> one.isOwn() && one.isCritical() && !all.isSilentExporter(one)));
   }
 
   private void addNewTroubles() {

@@ -177,6 +177,26 @@ class BlameTest {
     }
   }
 
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          it was the cause       | ''                    | store critical | source unknown, store critical
+          and so was another one | store-two/up critical | store critical, store-two critical | source unknown, store critical, store-two critical
+          another cause lasts    | db/up critical        | db critical, store unknown | source unknown, db critical, store unknown
+          """)
+  void watch_symptomThatCanNoLongerBeRead_doesNotClearADeadExporter(
+      String name, String other, String before, String after) {
+    BlameScene scene = scene("app: store maybe, store-two maybe, db maybe; store; store-two; db");
+    scene.step(BlameScene.INTERVAL);
+    scene.set("store/up critical, app/errors critical").set(other);
+
+    assertThat(BlameScene.causes(scene.step(BlameScene.INTERVAL))).isEqualTo(before);
+    assertThat(BlameScene.causes(scene.set("app/errors failed").step(BlameScene.INTERVAL)))
+        .isEqualTo(after);
+  }
+
   @ParameterizedTest
   @CsvSource({"60, 15 cache critical", "75, '15 cache critical > 90 app critical, cache critical'"})
   void watch_deadCache_isHarmlessAfterAMinute(int seconds, String expected) {

@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -118,6 +119,11 @@ class RootCausePropertiesTest {
       assertThat(ratingsOfCauses(shuffled.set(change).step(next)))
           .isEqualTo(ratingsOfCauses(status));
     }
+  }
+
+  @Test
+  void watch_deadExporterAndASymptomThatWaitsAfterAGap_hidesNoFault() {
+    watch_anyHistory_hidesNoFaultAndIgnoresTheOrder(-373);
   }
 
   @Property(tries = 1000)
