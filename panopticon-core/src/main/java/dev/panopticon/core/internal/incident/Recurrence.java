@@ -63,10 +63,10 @@ public final class Recurrence {
             .map(Alert::since)
             .filter(at -> failure.isAnnounced() && now.isBefore(at.plus(Times.REMEMBERED)));
     List<Instant> pages = Stream.concat(old.pages().stream(), page).distinct().toList();
-    Duration length = Duration.between(failure.returnedAt, now);
-    if (length.compareTo(Times.BRIEF) > 0) {
+    if (now.isAfter(outageSince(failure).plus(Times.BRIEF))) {
       return anew(pages, 0);
     }
+    Duration length = Duration.between(failure.returnedAt, now);
     int outages = old.briefOutages() + 1;
     return new History(
         pages,
@@ -77,6 +77,13 @@ public final class Recurrence {
             ? old.longest()
             : Times.max(old.longest(), length),
         old.percent());
+  }
+
+  /** Pauses of a scrape or two do not make a long outage brief. */
+  private static Instant outageSince(TrackedFailure failure) {
+    Duration pause = failure.longestPause;
+    boolean hasOnlyPaused = !pause.isZero() && pause.compareTo(Times.SCRAPE.multipliedBy(2)) <= 0;
+    return hasOnlyPaused ? failure.since : failure.returnedAt;
   }
 
   /**

@@ -80,6 +80,9 @@ class BadNightsTest {
           it returns after a long calm | TWICE db=1 3 ack:db db=0 35 db=1 3              | db, db, db, db
           the time runs out in a pause | TWICE db=1 3 ack:db:10 db=0 15 db=1 3           | db, db, db, db
           longer outages return        | db=1 7 db=0 9 db=1 7 db=0 9 db=1 2 ack:db 5 db=0 9 db=1 8 | db, db, db
+          long outages, good samples   | FLAKY errors=0 0.5 FLAKY errors=0 15 FLAKY errors=0 0.5 FLAKY errors=0 15 errors=1 3 ack:web 6 | web, web, web
+          they are not expected back   | FLAKY errors=0 0.5 FLAKY errors=0 15 FLAKY errors=0 0.5 FLAKY errors=0 15 errors=1 3 ack:web errors=0 15 errors=1 3 | web, web, web, web
+          brief ones, good samples     | FLAKY errors=0 15 FLAKY errors=0 15 errors=1 3 ack:web 6 | web, web, web, web LASTING
           errors rise and fall         | ERRORS ERRORS errors=0.2 3 ack:web errors=0 15 ERRORS ERRORS | web, web, web
           they return much worse       | ERRORS ERRORS errors=0.2 3 ack:web errors=0 15 errors=1 2 | web, web, web, web/2
           another fault in a pause     | ERRORS ERRORS errors=0.2 3 ack:web errors=0 15 disk=1 2 | web, web, web, web/2
@@ -207,6 +210,7 @@ class BadNightsTest {
       String whole =
           script
               .replace("TWICE", "db=1 3 db=0 15 db=1 3 db=0 15")
+              .replace("FLAKY", "errors=1 2 errors=0 0.5 errors=1 2 errors=0 0.5 errors=1 2")
               .replace("ERRORS", "errors=0.07 1.5 errors=0.2 3 errors=0 15");
       for (String word : whole.split(" ", -1)) {
         played.add(word);

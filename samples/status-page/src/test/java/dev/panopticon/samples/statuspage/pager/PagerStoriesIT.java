@@ -45,6 +45,19 @@ class PagerStoriesIT {
                 new Outage(Outage.Kind.DEAD_STORE, 1_320, 1_800, 1_320, 1_320, 2_280)),
             List.of(new Plan(Mishap.BLIND, 795, 1_125, -1), new Plan(Mishap.NONE, -1, -1, -1))),
         Arguments.of(
+            "a fault comes and goes briefly, then for long, and a lasting one follows",
+            List.of(
+                new Outage(Outage.Kind.FLAKY_STORE, 300, 780, 300, 300, 1_500),
+                new Outage(Outage.Kind.FLAKY_STORE, 1_500, 2_340, 1_740, 1_920, 3_060),
+                new Outage(Outage.Kind.DEAD_STORE, 3_060, 4_260, 3_000, 3_180, 4_980)),
+            List.of(
+                new Plan(Mishap.NONE, -1, -1, -1),
+                new Plan(Mishap.NONE, -1, -1, -1),
+                new Plan(Mishap.NONE, -1, -1, -1),
+                new Plan(Mishap.STOPPED, 2_400, 2_700, -1),
+                new Plan(Mishap.NONE, -1, -1, -1),
+                new Plan(Mishap.NONE, -1, -1, -1))),
+        Arguments.of(
             "a fault returns and is acknowledged, and then there is a gap",
             List.of(
                 new Outage(Outage.Kind.DEAD_SERVICE, 300, 780, 300, 300, 1_020),
