@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * slow requests, lost traffic or a failed probe. Each fault is explained by the first rule that has
  * a candidate which no {@link Veto} rejects, and then by all such candidates of that rule.
  * Candidates are always faults of other components. A component with a fault that no rule explains
- * is a root cause, whether or not it explains anything.
+ * is a root cause, whether or not it explains anything. No rule explains a wrong query.
  *
  * <p>{@link Topology} says what a component <i>may need</i>: its dependencies except those with
  * {@code none}, and the guesses of its stack. A service may need the stores of its stack, and the
@@ -418,7 +418,7 @@ enum BlameRule {
   /** Returns the troubles that would explain a fault if exactly these vetoes were waived. */
   final List<Trouble> causes(Trouble fault, Troubles all, Set<Veto> waived) {
     BlameTrial trial = all.cluster().trial();
-    if (!isFor(fault) || trial.omits(this)) {
+    if (!isFor(fault) || fault.isWrongQuery() || trial.omits(this)) {
       return List.of();
     }
     Set<Veto> vetoes = EnumSet.allOf(Veto.class);

@@ -63,6 +63,18 @@ record Trouble(
     return check != null && check.check().isSymptom();
   }
 
+  /**
+   * Returns whether it is a mistake in the rules, which no other component can cause. Checks that
+   * wait for discovery are rejected too, but are not mistaken.
+   */
+  boolean isWrongQuery() {
+    return check != null
+        && check.isRejected()
+        && rating == Rating.UNKNOWN
+        && !means(Meaning.DISCOVERY)
+        && !lacksStateMetrics();
+  }
+
   /** Returns whether two components share a stack, but have these troubles in different ones. */
   boolean isApartFrom(Trouble other) {
     return component.sharesStackWith(other.component)

@@ -126,7 +126,8 @@ final class BlameScene {
 
   /**
    * Changes votes: {@code db/up critical} on all hosts, {@code db/up@n1 silent} on one. The vote
-   * {@code failed} makes the query fail, and {@code source failed} all queries.
+   * {@code failed} makes the query fail, and {@code source failed} all queries. With {@code wrong},
+   * the query is rejected.
    */
   BlameScene set(String changes) {
     for (String change : changes.isEmpty() ? new String[0] : changes.split(", ", -1)) {
@@ -157,6 +158,9 @@ final class BlameScene {
       String vote = votes.getOrDefault(check + "@" + host, "healthy");
       if (vote.equals("failed") || "failed".equals(votes.get("source"))) {
         return Answer.failed("timed out");
+      }
+      if (vote.equals("wrong")) {
+        return Answer.wrongQuery("parse error");
       }
       if (!vote.equals("silent")) {
         String job = check.substring(0, check.indexOf('/'));

@@ -197,6 +197,21 @@ class BlameTest {
         .isEqualTo(after);
   }
 
+  @ParameterizedTest(name = "{0} with {1}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          app: db maybe; db | app/errors wrong, db/errors wrong | app unknown, db unknown
+          app: db hard; db  | app/disk wrong, db/disk wrong     | db unknown, app unknown
+          app: db maybe; db | app/errors wrong, db/up critical  | db critical, app unknown
+          app: db hard; db  | app/disk wrong, db/up critical    | db critical, app unknown
+          """)
+  void evaluate_wrongQuery_isExplainedByNoOtherComponent(
+      String components, String votes, String expected) {
+    assertThat(BlameScene.causes(scene(components).set(votes).evaluate())).isEqualTo(expected);
+  }
+
   @ParameterizedTest
   @CsvSource({"60, 15 cache critical", "75, '15 cache critical > 90 app critical, cache critical'"})
   void watch_deadCache_isHarmlessAfterAMinute(int seconds, String expected) {
