@@ -1,5 +1,6 @@
 package dev.panopticon.core.internal.incident;
 
+import dev.panopticon.core.incident.Failure.State;
 import dev.panopticon.core.incident.Incident.Alert;
 import dev.panopticon.core.incident.Incident.Reason;
 import dev.panopticon.core.internal.incident.PagingOptions.Acknowledged;
@@ -40,7 +41,8 @@ record Muting(
 
   /** An acknowledgement that ends during a gap pages once its failure is seen again. */
   private void afterAcknowledgement(Alert alert) {
-    if (incident.announced(alert.component()).stream().noneMatch(this::mayPage)) {
+    if (incident.announced(alert.component()).stream().noneMatch(this::mayPage)
+        || isAboutToImprove(alert)) {
       return;
     }
     // A page under a silence is not delivered, unless it has a new label.
@@ -53,6 +55,17 @@ record Muting(
         // After a restart, the same acknowledgement must give the same label.
         .ifPresent(
             at -> alerts.reopen(incident, alert, Reason.ACKNOWLEDGEMENT_ENDED, at.plusMillis(1)));
+  }
+
+  /** A milder failure must not repeat the page for an outage that seems to be over. */
+  private boolean isAboutToImprove(Alert alert) {
+    List<TrackedFailure> worst =
+        incident.announced(alert.component()).stream()
+            .filter(one -> one.severity == alert.severity())
+            .filter(one -> one.lasts() || round.isWithin(Times.LINGER, one.changedAt))
+            .toList();
+    return !worst.isEmpty()
+        && worst.stream().allMatch(one -> !one.lasts() || one.state == State.PASSING);
   }
 
   private boolean isSeen(Alert alert, Instant acknowledgedAt) {

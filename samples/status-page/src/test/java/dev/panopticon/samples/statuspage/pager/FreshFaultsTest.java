@@ -107,6 +107,8 @@ class FreshFaultsTest {
       a pause just after a restart     | disk=00 120 reboot disk=11 30 disk=00 200                     | store critical
       users give up within a hold time | orders=00 30 orders=22 300                                    | web critical
       they stay away after a silence   | orders=00 120 orders=22 take-web 900                          | web critical, web critical
+      a new warning during a recovery  | requests=00 90 take-web 30 requests=11 routes=00 400          | web critical, web warning
+      that recovery does not last      | requests=00 90 take-web 30 requests=11 routes=00 60 requests=00 90 | web critical, web critical
       silence without an outage        | rejected=-- 90                                                | store unknown
       """)
   void script_givesThesePages(String name, String script, String expected) {
