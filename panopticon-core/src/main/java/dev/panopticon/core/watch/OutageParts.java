@@ -58,7 +58,7 @@ record OutageParts(TrackerState before, ClusterStatus status) {
   /** When lost machines return, other targets on them can answer before their exporters do. */
   private Optional<Check> endingOutage(ComponentStatus machines) {
     return machines.checks().stream()
-        .filter(one -> one.check().isUp() && wasJustCritical(tracked(machines, one)))
+        .filter(one -> one.check().isUp() && wasJustCritical(tracked(subject(machines, one))))
         .map(CheckStatus::check)
         .findFirst();
   }
@@ -75,7 +75,7 @@ record OutageParts(TrackerState before, ClusterStatus status) {
    * system as a dependency without impact, and reads the same job.
    */
   private Stream<CheckStatus> outages(ComponentStatus component, CheckStatus part) {
-    Tracked silent = tracked(component, part);
+    Subject silent = subject(component, part);
     Stream<CheckStatus> ofSystem =
         component.component().checks().stream().anyMatch(Signs::isLiveness) || !isOnlySilent(part)
             ? Stream.empty()
@@ -87,13 +87,12 @@ record OutageParts(TrackerState before, ClusterStatus status) {
     return Stream.concat(outagesIn(component, part, silent), ofSystem);
   }
 
-  private Stream<CheckStatus> outagesIn(
-      ComponentStatus owner, CheckStatus part, @Nullable Tracked silent) {
+  private Stream<CheckStatus> outagesIn(ComponentStatus owner, CheckStatus part, Subject silent) {
     return owner.checks().stream()
         .filter(
             outage ->
                 accountsFor(outage, part)
-                    || hasJustEnded(outage, tracked(owner, outage), part, silent));
+                    || hasJustEnded(outage, subject(owner, outage), part, silent));
   }
 
   private static Set<String> jobs(CheckStatus check) {
@@ -150,7 +149,9 @@ record OutageParts(TrackerState before, ClusterStatus status) {
    * Returns whether the range of a check that failed in an outage has had no time to fill again.
    */
   private boolean hasJustEnded(
-      CheckStatus outage, @Nullable Tracked tracked, CheckStatus part, @Nullable Tracked silent) {
+      CheckStatus outage, Subject ofOutage, CheckStatus part, Subject ofPart) {
+    Tracked tracked = tracked(ofOutage);
+    Tracked silent = tracked(ofPart);
     if (tracked == null || silent == null || !outage.measured().rating().isHealthy()) {
       return false;
     }
@@ -158,7 +159,11 @@ record OutageParts(TrackerState before, ClusterStatus status) {
     boolean isOver = last.rating().isHealthy();
     Standing failed = isOver ? tracked.before().orElse(last) : last;
     Instant end = isOver ? last.since() : status.at();
-    boolean wasCritical = failed.rating() == Rating.CRITICAL;
+    if (!status.at().isBefore(end.plus(refillTime(part)))) {
+      return false;
+    }
+    boolean endedInGap = failed.rating() == Rating.UNKNOWN && wasCriticalIn(failed, ofOutage);
+    boolean wasCritical = failed.rating() == Rating.CRITICAL || endedInGap;
     boolean isOfOutage =
         isOnlySilent(part)
             ? Signs.isLiveness(outage.check()) || wasCritical
@@ -166,11 +171,26 @@ record OutageParts(TrackerState before, ClusterStatus status) {
     boolean beganInIt =
         !isOver
             || (part.rating() == silent.standing().rating()
-                && !silent.standing().since().isAfter(end));
-    return isOfOutage
-        && !weight(part).isWorseThan(failed.rating())
-        && beganInIt
-        && status.at().isBefore(end.plus(refillTime(part)));
+                && !silent.standing().since().isAfter(end))
+            || (endedInGap && hasFailedSince(end, ofPart));
+    return isOfOutage && (wasCritical || !weight(part).isWorseThan(failed.rating())) && beganInIt;
+  }
+
+  /** A gap makes a critical check unknown, so only its incident still knows of the outage. */
+  private boolean wasCriticalIn(Standing gap, Subject check) {
+    return before.incidents().stream()
+        .flatMap(incident -> incident.failures().stream())
+        .filter(one -> one.place().component().equals(check.component()))
+        .filter(one -> one.place().check().equals(check.check()))
+        .filter(one -> one.severity() == Rating.CRITICAL)
+        .anyMatch(one -> one.lasts() || one.course().changedAt().isAfter(gap.since()));
+  }
+
+  /** Unlike its rating, the fault of a check lasts through a gap. */
+  private boolean hasFailedSince(Instant time, Subject check) {
+    return before.faults().stream()
+        .filter(one -> Subject.check(one.component(), one.check()).equals(check))
+        .anyMatch(one -> !one.since().isAfter(time));
   }
 
   /**
@@ -182,7 +202,11 @@ record OutageParts(TrackerState before, ClusterStatus status) {
         : Collections.min(List.of(REFILL_TIME, Signs.shortestRange(part.check()).multipliedBy(2)));
   }
 
-  private @Nullable Tracked tracked(ComponentStatus component, CheckStatus check) {
-    return before.subjects().get(Subject.check(component.component().id(), check.check().id()));
+  private @Nullable Tracked tracked(Subject check) {
+    return before.subjects().get(check);
+  }
+
+  private static Subject subject(ComponentStatus component, CheckStatus check) {
+    return Subject.check(component.component().id(), check.check().id());
   }
 }

@@ -62,6 +62,11 @@ class FreshFaultsTest {
             requests: { query: requests, healthy: value == 1, idle: value == 2, symptom: true, recover-for: 2m }
             orders: { query: orders, healthy: value == 1, idle: value == 2, symptom: true, for: 1m }
             routes: { query: routes, healthy: value == 1, else: warning, symptom: true, recover-for: 4m }
+        mail:
+          stack: mail
+          checks:
+            up: { query: 'up{job="mail"}', healthy: value == 1, for: 30s, recover-for: 30s }
+            traffic: { query: 'rate(traffic{job="mail"}[5m])', healthy: value == 1, idle: value == 2, symptom: true, for: 1m }
       """;
 
   private Instant now = Instant.parse("2026-01-01T12:00:00Z");
@@ -109,6 +114,10 @@ class FreshFaultsTest {
       they stay away after a silence   | orders=00 120 orders=22 take-web 900                          | web critical, web critical
       a new warning during a recovery  | requests=00 90 take-web 30 requests=11 routes=00 400          | web critical, web warning
       that recovery does not last      | requests=00 90 take-web 30 requests=11 routes=00 60 requests=00 90 | web critical, web critical
+      a gap hides a repair             | up=00 traffic=00 300 up=? traffic=? 60 up=11 traffic=00 90 traffic=11 300 | mail critical, source unknown
+      a gap comes just before a repair | up=00 traffic=00 300 up=? traffic=? 60 up=00 traffic=00 15 up=11 90 traffic=11 300 | mail critical, source unknown
+      traffic stays away after both    | up=00 traffic=00 300 up=? traffic=? 60 up=11 traffic=00 210   | mail critical, source unknown, mail critical
+      it is lost in a later gap        | up=00 300 up=11 120 up=? traffic=? 120 up=11 traffic=00 105   | mail critical, source unknown, mail critical
       silence without an outage        | rejected=-- 90                                                | store unknown
       """)
   void script_givesThesePages(String name, String script, String expected) {
@@ -211,7 +220,7 @@ class FreshFaultsTest {
   }
 
   private Answer samples(Query query) {
-    String metric = query.text().split("\\{", 2)[0];
+    String metric = query.text().replace("rate(", "").split("\\{", 2)[0];
     String given = values.getOrDefault(metric, "11");
     return given.equals("?")
         ? Answer.failed("timed out")

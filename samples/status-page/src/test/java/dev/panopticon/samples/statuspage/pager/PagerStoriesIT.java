@@ -96,6 +96,10 @@ class PagerStoriesIT {
             List.of(
                 new Plan(Mishap.STOPPED, 780, 1_080, 600), new Plan(Mishap.BLIND, 525, 645, -1))),
         Arguments.of(
+            "a short gap ends with the repair of a service that has lost its traffic",
+            List.of(new Outage(Outage.Kind.DEAD_SERVICE, 300, 1_500, 300, 300, 1_980)),
+            List.of(new Plan(Mishap.BLIND, 1_470, 1_500, -1))),
+        Arguments.of(
             "one replica still warns when the other sees the end",
             List.of(new Outage(Outage.Kind.FAILED_REQUESTS, 300, 1_500, 300, 300, 2_220)),
             List.of(
