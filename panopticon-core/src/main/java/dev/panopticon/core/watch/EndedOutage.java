@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
@@ -117,14 +118,21 @@ record EndedOutage(TrackerState before, Component component, Check part, Instant
       return false;
     }
     Standing now = service.standing();
-    boolean isHeld = now.rating() == Rating.CRITICAL;
-    Standing outage = isHeld ? now : service.before().orElse(now);
-    Instant end = isHeld ? at : now.since();
+    KnownOutages outages = new KnownOutages(before);
+    Optional<Instant> held = outages.start(subject(whole), now);
+    Instant end = held.isPresent() ? at : now.since();
+    return at.isBefore(end.plus(window))
+        && held.or(() -> service.before().flatMap(was -> outages.start(subject(whole), was)))
+            .filter(start -> own.standing().rating().isHealthy() || tookEffectIn(start, end, own))
+            .isPresent();
+  }
+
+  private boolean tookEffectIn(Instant start, Instant end, Tracked own) {
     Instant since = own.standing().since();
-    return outage.rating() == Rating.CRITICAL
-        && at.isBefore(end.plus(window))
-        && (own.standing().rating().isHealthy()
-            || (!since.isBefore(outage.since()) && !since.isAfter(end)));
+    return !since.isBefore(start)
+        && !since.isAfter(end)
+        && !new KnownOutages(before)
+            .hasFailureFromBefore(start.minus(part.holdTimes().worse()), subject(part));
   }
 
   private boolean hasRepairedCause() {

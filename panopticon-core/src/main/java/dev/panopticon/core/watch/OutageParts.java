@@ -162,8 +162,7 @@ record OutageParts(TrackerState before, ClusterStatus status) {
     if (!status.at().isBefore(end.plus(refillTime(part)))) {
       return false;
     }
-    boolean endedInGap = failed.rating() == Rating.UNKNOWN && wasCriticalIn(failed, ofOutage);
-    boolean wasCritical = failed.rating() == Rating.CRITICAL || endedInGap;
+    boolean wasCritical = new KnownOutages(before).start(ofOutage, failed).isPresent();
     boolean isOfOutage =
         isOnlySilent(part)
             ? Signs.isLiveness(outage.check()) || wasCritical
@@ -172,18 +171,8 @@ record OutageParts(TrackerState before, ClusterStatus status) {
         !isOver
             || (part.rating() == silent.standing().rating()
                 && !silent.standing().since().isAfter(end))
-            || (endedInGap && hasFailedSince(end, ofPart));
+            || (wasCritical && failed.rating() == Rating.UNKNOWN && hasFailedSince(end, ofPart));
     return isOfOutage && (wasCritical || !weight(part).isWorseThan(failed.rating())) && beganInIt;
-  }
-
-  /** A gap makes a critical check unknown, so only its incident still knows of the outage. */
-  private boolean wasCriticalIn(Standing gap, Subject check) {
-    return before.incidents().stream()
-        .flatMap(incident -> incident.failures().stream())
-        .filter(one -> one.place().component().equals(check.component()))
-        .filter(one -> one.place().check().equals(check.check()))
-        .filter(one -> one.severity() == Rating.CRITICAL)
-        .anyMatch(one -> one.lasts() || one.course().changedAt().isAfter(gap.since()));
   }
 
   /** Unlike its rating, the fault of a check lasts through a gap. */

@@ -59,4 +59,30 @@ class EndedOutageTest {
           .containsOnly(expected);
     }
   }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "in the middle of the outage,     0, 300, 0, HEALTHY",
+    "at its end,                      0, 0,   0, HEALTHY",
+    "the route goes on failing,       0, 300, 1, WARNING",
+    "it does so after a hidden end,   0, 0,   1, WARNING",
+    "the fault of the route is older, 1, 300, 0, WARNING"
+  })
+  void gap_changesNothingTwoMinutesAfterTheRepair(
+      String name, double failedBefore, int secondsAfterGap, double failedAfter, Rating expected) {
+    for (int seed = 0; seed < 5; seed++) {
+      SimulatedRequests web = new SimulatedRequests(CHECKS, 100, seed);
+      web.traffic("/gift", 0.2, failedBefore).run(300);
+      web.traffic(100, 1).traffic("/gift", 0.2, 1).run(300);
+      web.away(true).run(60);
+      web.away(false).run(secondsAfterGap);
+
+      List<ClusterStatus> after = web.traffic(100, 0).traffic("/gift", 0.06, failedAfter).run(135);
+
+      assertThat(after.subList(7, 9))
+          .as("seed %d", seed)
+          .extracting(ClusterStatus::rating)
+          .containsOnly(expected);
+    }
+  }
 }
