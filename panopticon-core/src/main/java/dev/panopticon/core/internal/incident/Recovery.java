@@ -18,6 +18,7 @@ record Recovery(
     Observation round, Blame blame, Acknowledgements acknowledgements, TrackedIncident incident) {
 
   void lowerAlerts() {
+    incident.failures.stream().filter(this::mayHavePaused).toList().forEach(this::resume);
     Map<Alert, Rating> needed = new LinkedHashMap<>();
     Set<String> criticalGroups = new HashSet<>();
     for (Alert alert : incident.alerts.values()) {
@@ -45,6 +46,32 @@ record Recovery(
                     alert.reason()));
           }
         });
+  }
+
+  /**
+   * A good scrape or two do not end an outage that may return, if a bad one or a gap follows. Its
+   * time to return could otherwise run out in a gap. If another failure keeps the alert open, this
+   * one stays over, so that its next outage is news.
+   */
+  private boolean mayHavePaused(TrackedFailure failure) {
+    return !failure.lasts()
+        && failure.isAnnounced()
+        && failure.changedAt.isBefore(round.at)
+        && Recurrence.isOnlyPause(Duration.between(failure.changedAt, round.at))
+        && round
+            .read(failure.place)
+            .filter(one -> one.isHidden() || isBackInHoldTime(failure, one))
+            .isPresent()
+        && mayReturn(failure)
+        && incident.announced(failure.component()).stream()
+            .noneMatch(one -> one.lasts() && one.isCritical());
+  }
+
+  private void resume(TrackedFailure failure) {
+    boolean isHidden = round.read(failure.place).orElseThrow().isHidden();
+    failure.history = Recurrence.resumed(failure, round.at);
+    failure.state = isHidden ? Failure.State.UNSEEN : Failure.State.HELD;
+    failure.changedAt = round.at;
   }
 
   private Rating neededSeverity(Alert alert) {
@@ -91,9 +118,13 @@ record Recovery(
     boolean hasReturned = ended.returns >= (first.isZero() ? Worsening.FLAPPING_RETURNS : 1);
     return ((wasBrief || hasReturned) && round.isWithin(first, ended.changedAt))
         || (hasReturned && round.isWithin(Times.oneAndAHalf(ended.longestPause), ended.changedAt))
-        || (reading.get().measured() == Rating.CRITICAL
-            && reading.get().inEffect() != Rating.CRITICAL
-            && !blame.areNodesBack(ended.place));
+        || isBackInHoldTime(ended, reading.get());
+  }
+
+  private boolean isBackInHoldTime(TrackedFailure ended, Observation.Reading reading) {
+    return reading.measured() == Rating.CRITICAL
+        && reading.inEffect() != Rating.CRITICAL
+        && !blame.areNodesBack(ended.place);
   }
 
   /**

@@ -82,8 +82,12 @@ public final class Recurrence {
   /** Pauses of a scrape or two do not make a long outage brief. */
   private static Instant outageSince(TrackedFailure failure) {
     Duration pause = failure.longestPause;
-    boolean hasOnlyPaused = !pause.isZero() && pause.compareTo(Times.SCRAPE.multipliedBy(2)) <= 0;
-    return hasOnlyPaused ? failure.since : failure.returnedAt;
+    return !pause.isZero() && isOnlyPause(pause) ? failure.since : failure.returnedAt;
+  }
+
+  /** Returns whether a time without failures is no more than a scrape or two. */
+  static boolean isOnlyPause(Duration time) {
+    return time.compareTo(Times.SCRAPE.multipliedBy(2)) <= 0;
   }
 
   /**
@@ -96,7 +100,7 @@ public final class Recurrence {
         failure.state == Failure.State.OVER
             && failure.returns == 0
             && history.briefOutages() == 1
-            && !now.isAfter(failure.changedAt.plus(Times.SCRAPE.multipliedBy(2)));
+            && isOnlyPause(Duration.between(failure.changedAt, now));
     return hasOnlyPaused ? anew(history.pages(), history.percent()) : history;
   }
 
