@@ -34,7 +34,8 @@ public record FoundAlert(
             || incident.failures().stream().anyMatch(one -> one.lasts() && reports(one.place())));
   }
 
-  private boolean reports(Place place) {
+  /** Returns whether this alert reports a failure at a place. */
+  public boolean reports(Place place) {
     List<String> nodes = alert.group().nodes();
     return place.component().equals(alert.component())
         && ((checks.isEmpty() && nodes.isEmpty())

@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus.internal.alerting;
 
+import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.incident.Incident;
@@ -194,11 +195,20 @@ public final class ActiveAlerts {
 
   /** Returns whether the component of an alert, or its cause, is measured as failing. */
   synchronized boolean isFailing(Alert.Name name) {
+    return checksOf(name).anyMatch(check -> !name.severity().isWorseThan(check.freshFault()));
+  }
+
+  /** Returns whether no query about the component of an alert, or its cause, got an answer. */
+  synchronized boolean isUnseen(Alert.Name name) {
+    List<CheckStatus> checks = checksOf(name).toList();
+    return !checks.isEmpty() && checks.stream().noneMatch(check -> check.measured().isAnswered());
+  }
+
+  private Stream<CheckStatus> checksOf(Alert.Name name) {
     ClusterStatus status = Objects.requireNonNull(last).status();
     return Stream.of(name.component(), name.group().cause())
         .flatMap(id -> status.component(id).stream())
-        .flatMap(component -> component.checks().stream())
-        .anyMatch(check -> !name.severity().isWorseThan(check.freshFault()));
+        .flatMap(component -> component.checks().stream());
   }
 
   /** Returns whether an alert was silenced when Alertmanager last listed it. */
@@ -273,6 +283,7 @@ public final class ActiveAlerts {
       }
     }
     silenced.addAll(stillSilenced);
+    adopted.forEach(alert -> incidents.forgetIfOnlySeenLate(alert, round));
     takeOver(adopted, found, round, machineTime);
   }
 

@@ -173,7 +173,8 @@ public final class AlertSender {
 
   /**
    * A resolved alert that is repeated waits in its group, and would enter the notification of the
-   * next outage. So that needs a reason: Alertmanager may have lost it, or a silence hid it.
+   * next outage. So that needs a reason: Alertmanager may have lost it, or a silence hid it. The
+   * latter can wait for the end of a gap, in which another replica may see that next outage.
    */
   private ActiveAlerts.Notice toSend(ActiveAlerts.Notice notice, Instant now)
       throws InterruptedException {
@@ -187,7 +188,9 @@ public final class AlertSender {
     ActiveAlerts.Notice due =
         others.filter(
             notice,
-            name -> (mayBeLost || alerts.wasSilenced(name)) && !alerts.isFailing(name),
+            name ->
+                (mayBeLost || (alerts.wasSilenced(name) && !alerts.isUnseen(name)))
+                    && !alerts.isFailing(name),
             status.groupInterval(),
             now);
     // The worst come first, in case that Alertmanager has a limit.

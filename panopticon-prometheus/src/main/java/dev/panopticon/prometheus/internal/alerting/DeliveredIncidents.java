@@ -38,6 +38,10 @@ final class DeliveredIncidents {
   /** Those that are over or exceeded. The host may pass them again if it fails to delete them. */
   private final Set<AcknowledgedFaults> ended = new HashSet<>();
 
+  /** The components whose acknowledgement the latest round has exceeded. */
+  private final Set<String> justExceeded = new HashSet<>();
+
+  private List<Incident> beforeRound = List.of();
   private List<Incident> incidents = List.of();
   private Set<String> unclosed = Set.of();
   private boolean hasStarted;
@@ -62,6 +66,7 @@ final class DeliveredIncidents {
       restored = tracked.stream().flatMap(one -> one.alerts().stream()).toList();
       hasStarted = true;
     }
+    beforeRound = before;
     incidents =
         before.equals(tracked) && options().equals(PagingOptions.DEFAULT)
             ? round.state().incidents()
@@ -70,6 +75,7 @@ final class DeliveredIncidents {
 
   private void review(Collection<AcknowledgedFaults> given, Round round) {
     ended.retainAll(new HashSet<>(given));
+    justExceeded.clear();
     acknowledged.replaceAll((id, one) -> Acknowledged.ended(one.at()));
     Comparator<Acknowledged> strongest =
         Comparator.comparing(Acknowledged::covers).thenComparing(Acknowledged::at);
@@ -77,7 +83,9 @@ final class DeliveredIncidents {
       if (ended.contains(one)) {
         continue;
       }
-      boolean isExceeded = !one.exceededIn(round).isEmpty();
+      List<String> exceeded = one.exceededIn(round);
+      justExceeded.addAll(exceeded);
+      boolean isExceeded = !exceeded.isEmpty();
       Acknowledged now =
           isExceeded
               ? Acknowledged.ended(one.at())
@@ -131,6 +139,30 @@ final class DeliveredIncidents {
                             own.severity() == found.severity()
                                 && isUnlisted.test(own)
                                 && found.asFound().matches(incident, own)));
+  }
+
+  /**
+   * A replica that was blind to a fault takes it for a new one, which exceeds an acknowledgement.
+   * That must not page again if another replica had paged for it before the acknowledgement.
+   */
+  void forgetIfOnlySeenLate(Alert found, Round round) {
+    String id = found.name().component();
+    Acknowledged exceeded = acknowledged.get(id);
+    if (justExceeded.contains(id)
+        && exceeded != null
+        && exceeded.hasEnded()
+        && found.startsAt().isBefore(exceeded.at())
+        && beforeRound.stream()
+            .flatMap(incident -> incident.alerts().stream())
+            .noneMatch(own -> own.component().equals(id))
+        && incidents.stream()
+            .flatMap(incident -> incident.failures().stream())
+            .filter(one -> one.lasts() && one.place().component().equals(id))
+            .filter(one -> one.severity() == found.severity())
+            .allMatch(one -> found.asFound().reports(one.place()))) {
+      acknowledged.remove(id);
+      incidents = round.incidentsAfter(beforeRound, options());
+    }
   }
 
   /** Continues the alerts of another process, and repeats the latest round with them. */

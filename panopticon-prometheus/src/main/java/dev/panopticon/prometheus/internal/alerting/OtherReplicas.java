@@ -86,6 +86,7 @@ final class OtherReplicas {
       Optional<Duration> groupInterval,
       Instant now) {
     Set<Alert.Name> replaced = replacedByOthers(notice);
+    Set<String> knownBetter = knownBetterByOthers(notice, now);
     waitingSince
         .keySet()
         .retainAll(notice.resolved().stream().map(ActiveAlerts.Resolved::change).toList());
@@ -116,6 +117,7 @@ final class OtherReplicas {
         notice.changes(),
         notice.firing().stream()
             .filter(alert -> !ended.containsKey(alert.name()) && !isOutdated(alert, now))
+            .filter(alert -> !knownBetter.contains(alert.name().fault()))
             .toList(),
         notice.resolved().stream()
             .filter(one -> !replaced.contains(one.alert().name()))
@@ -145,6 +147,31 @@ final class OtherReplicas {
     notice.firing().forEach(alert -> groups.remove(alert.name().fault()));
     return ended.keySet().stream()
         .filter(name -> groups.contains(name.fault()))
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * Returns the groups in which another replica measures a further alert, and this one has no news.
+   * Sending only a part of such a group would replace the summary that all of it shares.
+   */
+  private Set<String> knownBetterByOthers(ActiveAlerts.Notice notice, Instant now) {
+    Set<Alert.Name> measured =
+        firing.entrySet().stream()
+            .filter(one -> settings.isRecent(one.getValue(), now))
+            .map(Map.Entry::getKey)
+            .collect(Collectors.toCollection(HashSet::new));
+    Set<String> withNews = new HashSet<>();
+    notice.resolved().stream()
+        .filter(one -> one.change() > acceptedChanges || firing.containsKey(one.alert().name()))
+        .forEach(one -> withNews.add(one.alert().name().fault()));
+    for (Alert own : notice.firing()) {
+      if (!measured.remove(own.name())) {
+        withNews.add(own.name().fault());
+      }
+    }
+    return measured.stream()
+        .map(Alert.Name::fault)
+        .filter(group -> !withNews.contains(group))
         .collect(Collectors.toSet());
   }
 

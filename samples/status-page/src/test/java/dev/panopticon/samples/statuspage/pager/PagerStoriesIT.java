@@ -100,6 +100,35 @@ class PagerStoriesIT {
             List.of(new Outage(Outage.Kind.DEAD_SERVICE, 300, 1_500, 300, 300, 1_980)),
             List.of(new Plan(Mishap.BLIND, 1_470, 1_500, -1))),
         Arguments.of(
+            "a gap at the start of an outage delays it more than the warning of a route",
+            List.of(new Outage(Outage.Kind.FAILED_REQUESTS, 300, 840, 300, 300, 1_320)),
+            List.of(
+                new Plan(Mishap.NONE, -1, -1, -1), new Plan(Mishap.RATES_TIME_OUT, 315, 435, -1))),
+        Arguments.of(
+            "a restarted replica gets one good sample just before a gap",
+            List.of(new Outage(Outage.Kind.FLAKY_STORE, 300, 1_140, 540, 720, 1_860)),
+            List.of(new Plan(Mishap.NONE, -1, -1, -1), new Plan(Mishap.STOPPED, 375, 495, -1))),
+        Arguments.of(
+            "it gets a good sample, bad ones within their hold time, and then a gap",
+            List.of(new Outage(Outage.Kind.FLAKY_STORE, 300, 1_500, 540, 1_140, 2_220)),
+            List.of(new Plan(Mishap.STOPPED, 315, 435, -1), new Plan(Mishap.NONE, -1, -1, -1))),
+        Arguments.of(
+            "one replica sees the symptom only after the page and the acknowledgement",
+            List.of(new Outage(Outage.Kind.DEAD_STORE, 300, 1_140, 300, 300, 1_860)),
+            List.of(
+                new Plan(Mishap.STOPPED, 315, 330, 540),
+                new Plan(Mishap.RATES_TIME_OUT, 315, 615, 540))),
+        Arguments.of(
+            "a replica is blind when the next outage follows an acknowledged one",
+            List.of(
+                new Outage(Outage.Kind.FLAKY_STORE, 300, 780, 720, 900, 1_380),
+                new Outage(Outage.Kind.DEAD_STORE, 1_380, 1_560, 1_320, 1_500, 2_040)),
+            List.of(
+                new Plan(Mishap.STOPPED, 765, 1_065, 450),
+                new Plan(Mishap.RATES_TIME_OUT, 480, 495, 540),
+                new Plan(Mishap.BLIND, 1_455, 1_755, -1),
+                new Plan(Mishap.NONE, -1, -1, -1))),
+        Arguments.of(
             "one replica still warns when the other sees the end",
             List.of(new Outage(Outage.Kind.FAILED_REQUESTS, 300, 1_500, 300, 300, 2_220)),
             List.of(
