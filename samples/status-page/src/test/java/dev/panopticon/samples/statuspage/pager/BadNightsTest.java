@@ -75,6 +75,8 @@ class BadNightsTest {
           nobody acknowledges it       | TWICE TWICE                                     | db, db, db, db
           acknowledged too early       | db=1 3 db=0 15 db=1 3 ack:db db=0 15 db=1 3     | db, db, db
           it stays                     | TWICE db=1 3 ack:db db=0 15 db=1 6              | db, db, db, db LASTING
+          it stays unacknowledged      | TWICE db=1 20                                   | db, db, db, db LASTING
+          it stays after one brief one | db=1 3 db=0 15 db=1 20                          | db, db
           it grows step by step        | TWICE db=1 3 ack:db db=0 15 db=1 4 db=0 15 db=1 5.5 | db, db, db, db LASTING
           its pauses all but end       | TWICE db=1 3 ack:db db=0 15 db=1 3 db=0 1 db=1 3 db=0 1 db=1 3 db=0 1 db=1 3 | db, db, db, db LASTING
           it returns after a long calm | TWICE db=1 3 ack:db db=0 35 db=1 3              | db, db, db, db

@@ -27,6 +27,7 @@ final class StoryJudge {
   private static final int RESOLVED_WITHIN = 7 * 60;
 
   private final Pager pager = new Pager();
+  private final BriefOutages briefOutages = new BriefOutages();
   private final Map<Map<String, String>, String> summaries = new HashMap<>();
   private final Map<String, String> mistakes = new LinkedHashMap<>();
 
@@ -92,7 +93,8 @@ final class StoryJudge {
           "a healthy component pages",
           second,
           Notification.name(alert) + ": " + summaries.get(alert));
-    } else if (paged.stream().map(Notification::name).anyMatch(Notification.name(alert)::equals)) {
+    } else if (paged.stream().map(Notification::name).anyMatch(Notification.name(alert)::equals)
+        && !briefOutages.acceptsAsLasting(alert, second)) {
       add("one outage pages twice", second, alert);
     }
   }
@@ -104,6 +106,9 @@ final class StoryJudge {
    */
   void checkState(List<Map<String, String>> firing, Outage outage, int seenSince, int second) {
     fired.addAll(firing);
+    firing.stream()
+        .filter(alert -> alert.get("severity").equals("critical"))
+        .forEach(alert -> briefOutages.fires(alert.get("component"), outage, second));
     int limit = outage.kind().isFlaky() ? FLAKY_PAGED_WITHIN : PAGED_WITHIN;
     if (outage.lastsAt(second)
         && second >= Math.max(seenSince, outage.start()) + limit
