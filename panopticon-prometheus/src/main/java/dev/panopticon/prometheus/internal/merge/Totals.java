@@ -8,8 +8,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Follows the labels of a part of a query, to tell whether it may return a total: a series without
- * any label. VictoriaMetrics treats a total as a scalar, which a further label would prevent.
+ * Follows the labels of a part of a query, to find out whether it may return a total: a series
+ * without any label. VictoriaMetrics treats a total as a scalar, which a further label would
+ * prevent.
  *
  * @param shapes one for each kind of series, of which there are several after {@code or}
  */
