@@ -4,6 +4,8 @@ import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.incident.Failure.Notice;
 import dev.panopticon.core.incident.Failure.Place;
+import dev.panopticon.core.incident.Incident.Alert;
+import dev.panopticon.core.incident.Incident.Reason;
 import dev.panopticon.core.rating.Rating;
 import java.time.Duration;
 import java.time.Instant;
@@ -93,8 +95,19 @@ record IncidentChoice(Observation round, Blame blame, List<TrackedIncident> inci
         && failure.notice == Notice.ANNOUNCED
         && incident.severity() == Rating.CRITICAL
         && (isLate(failure, incident.pagedAt) || showsLate(failure, incident))
+        && !sharesNewAlert(failure, incident)
         && failure.place.nodes().isEmpty()
         && blame.facts(failure.place).stream().noneMatch(incident.alerts::containsKey);
+  }
+
+  /** Promise 1: the checks of a component share its new alert, even in an old incident. */
+  private boolean sharesNewAlert(TrackedFailure failure, TrackedIncident incident) {
+    Alert alert = incident.alerts.get(failure.component());
+    return alert != null
+        && alert.severity() == Rating.CRITICAL
+        && alert.reason() == Reason.NEW_FAILURE
+        && failure.place.target().isEmpty()
+        && round.isWithin(round.sameFault(), alert.since());
   }
 
   /** After a long gap, nothing shows that a failure has lasted since its first sample. */

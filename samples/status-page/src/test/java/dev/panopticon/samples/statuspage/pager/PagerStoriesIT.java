@@ -113,6 +113,16 @@ class PagerStoriesIT {
             List.of(new Outage(Outage.Kind.FLAKY_STORE, 300, 1_500, 540, 1_140, 2_220)),
             List.of(new Plan(Mishap.STOPPED, 315, 435, -1), new Plan(Mishap.NONE, -1, -1, -1))),
         Arguments.of(
+            "a restarted replica still has the old incident when the next outage begins",
+            List.of(
+                new Outage(Outage.Kind.FLAKY_STORE, 300, 1_140, 300, 300, 1_620),
+                new Outage(Outage.Kind.DEAD_STORE, 1_620, 1_800, 1_620, 1_620, 2_520)),
+            List.of(
+                new Plan(Mishap.BLIND, 1_230, 1_245, 540),
+                new Plan(Mishap.STOPPED, 1_065, 1_365, -1),
+                new Plan(Mishap.NONE, -1, -1, -1),
+                new Plan(Mishap.NONE, -1, -1, -1))),
+        Arguments.of(
             "one replica sees the symptom only after the page and the acknowledgement",
             List.of(new Outage(Outage.Kind.DEAD_STORE, 300, 1_140, 300, 300, 1_860)),
             List.of(
