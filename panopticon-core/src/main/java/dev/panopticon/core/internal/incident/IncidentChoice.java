@@ -54,6 +54,7 @@ record IncidentChoice(Observation round, Blame blame, List<TrackedIncident> inci
       TrackedFailure failure, Predicate<TrackedFailure> isRelated) {
     return incidents.stream()
         .filter(incident -> !failure.isAnnounced() || !incident.isResolved(failure))
+        .filter(incident -> !wouldNameReturnedNodes(failure, incident))
         .flatMap(
             incident ->
                 incident.failures.stream()
@@ -65,6 +66,17 @@ record IncidentChoice(Observation round, Blame blame, List<TrackedIncident> inci
             Comparator.comparing((TrackedFailure one) -> one.severity)
                 .thenComparing(one -> one.since))
         .map(one -> one.incident);
+  }
+
+  /** A new warning must not keep open an alert about nodes whose failures have all ended. */
+  private static boolean wouldNameReturnedNodes(TrackedFailure failure, TrackedIncident incident) {
+    Alert alert = incident.alerts.get(failure.component());
+    return alert != null
+        && !alert.group().nodes().isEmpty()
+        && failure.severity == Rating.WARNING
+        && failure.place.nodes().isEmpty()
+        && incident.announced(failure.component()).stream()
+            .noneMatch(one -> one.lasts() && !one.equals(failure));
   }
 
   /** Symptoms often show before their cause, which then takes over their incident. */

@@ -169,6 +169,7 @@ class PagerSimulationTest {
           an acknowledgement runs out               | disk full, settle, acknowledge db, later
           it is taken back at once                  | release flawed, settle, acknowledge web, take-back
           a symptom outlasts its guessed cause      | fail cache node1, fail cache node2, release bad, settle, repair cache node1, later
+          a warning begins as a node returns        | maintain host, lose node1, wait, disk low, wait, return node1
           a node is lost beside a removed check     | disk full, settle, rules cut-off, lose node2
           a brief outage leaves a warning           | fail cache node1, lose node2, settle, return node2
           a symptom has a second, milder cause      | fail cache node1, fail cache node2, disk low, timeout web, settle, disk full, wait, timeout db, answer web, settle, disk low, answer db
