@@ -52,6 +52,12 @@ final class Failures {
         lasted.stream().filter(this::passesAlone).collect(Collectors.toSet());
     for (TrackedFailure failure : lasted) {
       State next = state(failure);
+      if (passedAlone.contains(failure) && hasMissedItsEnd(failure, next)) {
+        Instant passedAt = failure.changedAt;
+        change(failure, State.OVER);
+        failure.changedAt = passedAt;
+        continue;
+      }
       // Otherwise, its next outage would pass for the old one, however long the gap is.
       boolean isOver =
           passedAlone.contains(failure) && (next == State.UNSEEN || next == State.REMOVED);
@@ -75,6 +81,12 @@ final class Failures {
         && !failure.place.target().isEmpty()
         && ofCheck(failure.place).stream()
             .anyMatch(one -> one.isCritical() && one.isFailing() && one.isAnnounced());
+  }
+
+  /** While no rounds run, a target that was last seen to work can begin another outage. */
+  private boolean hasMissedItsEnd(TrackedFailure passing, State next) {
+    return (next == State.FAILING || next == State.HELD)
+        && !round.isWithin(Times.MAX_PAUSE, passing.changedAt);
   }
 
   private State state(TrackedFailure failure) {

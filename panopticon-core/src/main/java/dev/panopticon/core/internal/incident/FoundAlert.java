@@ -91,6 +91,7 @@ public record FoundAlert(
           incident.equals(home) || (!isOwn && hasReplaceable(incident, isReplaceable));
       for (TrackedFailure failure : List.copyOf(incident.failures)) {
         if (failure.component().equals(alert.component())
+            && !isNextOutageOfTarget(failure, home)
             && (isReplaced || lacksAlert(failure, isKnown) || hasEndedSince(failure))) {
           assign(failure, home);
         }
@@ -115,6 +116,19 @@ public record FoundAlert(
   /** If the incidents already have this alert, a failure that another one covers stays there. */
   private static boolean lacksAlert(TrackedFailure failure, boolean isKnown) {
     return !failure.isAnnounced() && !(isKnown && failure.notice == Notice.COVERED);
+  }
+
+  /** This alert may still name a target that was seen to work before it failed again. */
+  private boolean isNextOutageOfTarget(TrackedFailure failure, TrackedIncident home) {
+    return !failure.isAnnounced()
+        && !failure.place.target().isEmpty()
+        && home.announced(alert.component()).stream()
+            .filter(one -> one.place.equals(failure.place) && hasEndedSince(one))
+            .anyMatch(one -> !isMeasuredAfter(one));
+  }
+
+  private boolean isMeasuredAfter(TrackedFailure ended) {
+    return ended.changedAt.plus(Times.REPLICA_LAG).isBefore(seenAt);
   }
 
   private boolean hasEndedSince(TrackedFailure failure) {
@@ -148,9 +162,7 @@ public record FoundAlert(
   /** An end that was seen here is outdated if the sender has measured the fault well after it. */
   private void resumeReturnedFailures(TrackedIncident home, Instant at) {
     for (TrackedFailure failure : home.announced(alert.component())) {
-      if (!failure.lasts()
-          && reports(failure.place)
-          && failure.changedAt.plus(Times.REPLICA_LAG).isBefore(seenAt)) {
+      if (!failure.lasts() && reports(failure.place) && isMeasuredAfter(failure)) {
         failure.state = State.UNSEEN;
         failure.changedAt = at;
       }
