@@ -145,6 +145,7 @@ public final class Incidents {
     // A state that was saved without incidents still knows when its ratings took effect.
     Instant since =
         hadIncidents ? round.at : round.ratings.since(failure.component(), failure.place.check());
+    boolean wasCovered = failure.notice == Notice.COVERED;
     failure.notice = notices.of(failure);
     TrackedIncident incident =
         choice
@@ -153,6 +154,9 @@ public final class Incidents {
     failure.moveTo(incident);
     if (!failure.isAnnounced()) {
       return;
+    }
+    if (wasCovered) {
+      failure.percent = 0; // its own page reports the present share, not the one under its cause
     }
     Alert alert = incident.alerts.get(failure.component());
     if (alert == null || failure.severity.isWorseThan(alert.severity())) {
