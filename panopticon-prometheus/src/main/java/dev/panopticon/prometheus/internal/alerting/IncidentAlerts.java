@@ -67,12 +67,21 @@ final class IncidentAlerts {
         failures.stream()
             .filter(one -> one.state() == Failure.State.FAILING)
             .anyMatch(one -> standsForMilder || one.severity() == alert.severity());
+    boolean isSeen = isMeasured || (last.isEmpty() && reportsOnlyOthers(incident, failures));
     return new Alert(
         name,
         start,
         texts.of(incident, alert, last.map(Alert::notes), start),
         AlertEvidence.of(failures),
-        isMeasured || isNew ? now : last.map(Alert::seenAt).orElse(Instant.EPOCH));
+        isSeen || isNew ? now : last.map(Alert::seenAt).orElse(Instant.EPOCH));
+  }
+
+  /** An alert whose own checks get no answer may be all that reports the failures it covers. */
+  private static boolean reportsOnlyOthers(Incident incident, List<Failure> own) {
+    return own.stream().anyMatch(one -> one.state() == Failure.State.UNSEEN)
+        && incident.failures().stream()
+            .filter(one -> one.notice() == Failure.Notice.COVERED)
+            .anyMatch(one -> one.state() == Failure.State.FAILING);
   }
 
   /**

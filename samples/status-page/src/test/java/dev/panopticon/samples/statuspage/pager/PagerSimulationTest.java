@@ -170,6 +170,9 @@ class PagerSimulationTest {
           it is taken back at once                  | release flawed, settle, acknowledge web, take-back
           a symptom outlasts its guessed cause      | fail cache node1, fail cache node2, release bad, settle, repair cache node1, later
           a warning begins as a node returns        | maintain host, lose node1, wait, disk low, wait, return node1
+          a target fails again, the page is down    | fail probe blog, wait, fail probe login, wait, repair probe login, wait, page down, fail probe login, flap proxy search
+          an unsent alert's own query times out     | lose node2, alertmanager crash, settle, page down, timeout host
+          total, then partial, then total in a gap  | disk full, settle, release flawed, rules cut-off, disk low, wait, prometheus down, settle, wait, alertmanager crash, settle, wait, release flawed, settle, wait, release bad
           a node is lost beside a removed check     | disk full, settle, rules cut-off, lose node2
           a brief outage leaves a warning           | fail cache node1, lose node2, settle, return node2
           a symptom has a second, milder cause      | fail cache node1, fail cache node2, disk low, timeout web, settle, disk full, wait, timeout db, answer web, settle, disk low, answer db
