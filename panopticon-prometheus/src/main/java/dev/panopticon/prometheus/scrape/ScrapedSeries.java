@@ -25,6 +25,9 @@ final class ScrapedSeries {
 
   private static final Duration MAX_AHEAD = Duration.ofMinutes(10);
 
+  /** Prometheus does not store older samples. */
+  private static final Duration MAX_STORED_AGE = Duration.ofHours(1);
+
   private final ScrapeTarget target;
   private final long now;
   private final Predicate<Labels> wanted;
@@ -59,6 +62,12 @@ final class ScrapedSeries {
       throw new BadScrapeException.TooLargeException(
           "it has more than " + MAX_SAMPLES + " samples");
     }
+    long time = sample.epochMillis() == Sample.NO_TIME ? now : sample.epochMillis();
+    boolean isAhead = time > now + MAX_AHEAD.toMillis();
+    // Prometheus drops a sample that is out of bounds before it looks at its labels.
+    if ((isAhead || time < now - MAX_STORED_AGE.toMillis()) && sample.repeatedLabel().isPresent()) {
+      return 0;
+    }
     Map<String, String> labels = new HashMap<>();
     List<String> namesAndValues = sample.labels();
     for (int i = 0; i < namesAndValues.size(); i += 2) {
@@ -69,8 +78,7 @@ final class ScrapedSeries {
       return 0;
     }
     labels.forEach(this::refuseSecret);
-    long time = sample.epochMillis() == Sample.NO_TIME ? now : sample.epochMillis();
-    if (time <= now - MAX_AGE.toMillis() || time > now + MAX_AHEAD.toMillis()) {
+    if (time <= now - MAX_AGE.toMillis() || isAhead) {
       outOfTime++;
       return 0;
     }

@@ -66,11 +66,11 @@ final class ExpositionLexer {
     end = hasReturn ? lineFeed - 1 : lineFeed;
   }
 
-  /** Checks that at most a line feed follows the marker, which starts at the current position. */
+  /** Checks that the rest of the text is the marker and at most a line feed, apart from NULs. */
   void checkEndsWith(String marker) {
-    int last = at + marker.length();
-    if (last < text.length() && (last < lineFeed || lineFeed < text.length() - 1)) {
-      line += last < lineFeed ? 0 : 1;
+    String rest = text.substring(at).replace("\0", "");
+    if (!rest.equals(marker) && !rest.equals(marker + "\n")) {
+      line += rest.startsWith(marker + "\n") ? 1 : 0;
       throw problem("nothing may follow " + marker);
     }
   }
@@ -255,6 +255,24 @@ final class ExpositionLexer {
     boolean isThere = peek() == wanted;
     at += isThere ? 1 : 0;
     return isThere;
+  }
+
+  /** Skips the NULs that Prometheus ignores in a scrape, and returns whether there were any. */
+  boolean skipNuls() {
+    int begin = at;
+    while (!isSaved && at < end && text.charAt(at) == '\0') {
+      at++;
+    }
+    return at > begin;
+  }
+
+  /** Reads the first word of a comment, without its NULs. */
+  String keyword() {
+    StringBuilder word = new StringBuilder(untilBlank());
+    while (skipNuls()) {
+      word.append(untilBlank());
+    }
+    return word.toString();
   }
 
   void skipBlanks() {

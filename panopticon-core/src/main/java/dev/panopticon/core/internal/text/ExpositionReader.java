@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -30,6 +31,9 @@ public final class ExpositionReader {
    * Whether spacing is strict: exactly one space where the format requires it, and none elsewhere.
    */
   private final boolean isSpaced;
+
+  /** Whether the last line was a help text of OpenMetrics, after which Prometheus skips NULs. */
+  private boolean followsHelp;
 
   /** Alternating names and values. */
   private final List<String> labels = new ArrayList<>();
@@ -86,6 +90,10 @@ public final class ExpositionReader {
    */
   public boolean next() {
     while (lexer.nextLine()) {
+      if (followsHelp) {
+        lexer.skipNuls();
+        followsHelp = false;
+      }
       lexer.skipBlanks();
       if (lexer.isAtLineEnd() && !isSpaced) {
         continue;
@@ -101,14 +109,11 @@ public final class ExpositionReader {
         readSample();
         return true;
       }
-      if (isSpaced && lexer.startsWith(LAST_LINE)) {
-        lexer.checkEndsWith(LAST_LINE);
-        return false;
-      }
+      // Prometheus skips each NUL that follows the first letter of a keyword.
       if (isSpaced
-          && lexer.startsWith("# ")
-          && lexer.restOfLine().replace("\0", "").equals(LAST_LINE)) {
-        lexer.checkEndsWith(lexer.restOfLine()); // Prometheus skips a NUL within the word.
+          && lexer.startsWith("# E")
+          && lexer.restOfLine().replace("\0", "").startsWith(LAST_LINE)) {
+        lexer.checkEndsWith(LAST_LINE);
         return false;
       }
       readComment();
@@ -138,13 +143,42 @@ public final class ExpositionReader {
     return labels;
   }
 
+  /** Prometheus drops a label with an empty value from a scrape, and all others of that name. */
+  private void dropEmptyLabels() {
+    Set<String> empty = new HashSet<>();
+    for (int i = 2; i < labels.size(); i += 2) {
+      if (labels.get(i + 1).isEmpty()) {
+        empty.add(labels.get(i));
+      }
+    }
+    List<String> all = List.copyOf(labels);
+    labels.subList(2, labels.size()).clear();
+    for (int i = 2; i < all.size(); i += 2) {
+      if (!empty.contains(all.get(i))) {
+        labels.addAll(all.subList(i, i + 2));
+      }
+    }
+  }
+
   private void checkNames() {
+    if (!isSaved && repeatedLabel().filter(name -> !name.equals(METRIC)).isPresent()) {
+      dropEmptyLabels();
+    }
+    Optional<String> repeated = repeatedLabel();
+    if (repeated.isPresent()) {
+      throw lexer.problem("label '" + repeated.get() + "' occurs twice");
+    }
+  }
+
+  /** Returns the first name that occurs twice among the labels of this sample. */
+  public Optional<String> repeatedLabel() {
     Set<String> names = new HashSet<>();
     for (int i = 0; i < labels.size(); i += 2) {
       if (!names.add(labels.get(i))) {
-        throw lexer.problem("label '" + labels.get(i) + "' occurs twice");
+        return Optional.of(labels.get(i));
       }
     }
+    return Optional.empty();
   }
 
   /** Returns whether the last {@code # TYPE} line says that this sample's metric only grows. */
@@ -181,7 +215,8 @@ public final class ExpositionReader {
     if (isSpaced && !lexer.take(' ')) {
       throw lexer.expected("a space after '#'");
     }
-    String word = mayBeMeta ? lexer.untilBlank() : "";
+    boolean hasNul = mayBeMeta ? lexer.startsWith("\0") : lexer.restOfLine().contains("\0");
+    String word = mayBeMeta && !hasNul ? lexer.keyword() : "";
     boolean isHelp = word.equals("HELP");
     boolean isUnit = isOpenMetrics && word.equals("UNIT");
     if ((isHelp || isUnit || word.equals("TYPE")) && lexer.isAtBlank()) {
@@ -189,7 +224,7 @@ public final class ExpositionReader {
     } else if (isSpaced) {
       throw lexer.problem(
           "after '# ' comes HELP, TYPE, UNIT or EOF: OpenMetrics has no other comments");
-    } else if (!mayBeMeta && !isSaved && lexer.restOfLine().indexOf('\0') >= 0) {
+    } else if (hasNul && !isSaved) {
       lexer.skipAllLines(); // Prometheus takes it for the end of the text.
     }
   }
@@ -198,9 +233,12 @@ public final class ExpositionReader {
     if (isSpaced) {
       lexer.skip();
     }
-    lexer.skipBlanks();
+    do {
+      lexer.skipBlanks();
+    } while (lexer.skipNuls());
+    followsHelp = isSpaced && word.equals("HELP");
     String metric = lexer.peek() == '"' ? lexer.quotedName() : lexer.name(true, "a metric name");
-    if (isSpaced && lexer.peek() != ' ') {
+    if ((isSpaced && lexer.peek() != ' ') || (!isSaved && lexer.startsWith("\0"))) {
       throw lexer.expected("a space after '# " + word + " " + metric + "'");
     }
     String rest = lexer.restOfLine();

@@ -48,6 +48,18 @@ import org.junit.jupiter.api.io.TempDir;
 /** Compares directly scraped samples with those of a real Prometheus. */
 class ScrapeIT {
   private static final int TEXTS = Integer.getInteger("scrape.texts", TestSize.of(400));
+  private static final List<String> COMMENTS =
+      List.of(
+          "# EOF",
+          "# EOF\n",
+          "# EOF\n\n",
+          "# EOFx",
+          "# TYPE n gauge\nn 2\n# EOF\n",
+          "# HELP n a\nn 2\n# EOF\n",
+          "# TYPE n gauge\nn 2\n",
+          "# HELP n a\nn 2\n",
+          "# HELP \nn 2\n",
+          "# a note\nn 2\n");
   private static final long SEED = Long.getLong("seed", 20261128);
   private static final int PATTERNS = Integer.getInteger("scrape.patterns", TestSize.of(1000));
   private static final Path REGULAR_EXPRESSIONS =
@@ -286,6 +298,33 @@ class ScrapeIT {
       serve(openMetrics.getBytes(StandardCharsets.UTF_8), true);
     }
     compare((server, scrape) -> assertThat(samples(scrape, "m")).hasSize(2 * (TWICE.size() - 2)));
+  }
+
+  @Test
+  void labelThatIsGivenTwice_failsOnlyASampleThatWouldBeStored() throws IOException {
+    long now = System.currentTimeMillis();
+    for (long seconds : List.of(-86_400, -400, -20, 3_600)) {
+      String text = "m 1\nn{a=\"b\",a=\"c\"} 2 %d\n".formatted(now + seconds * 1000);
+      serve(text.getBytes(StandardCharsets.UTF_8), false);
+    }
+    for (String labels : List.of("a='',a=''", "a='b',a=''", "a='',b='c',a='b'")) {
+      String text = "m{" + labels.replace('\'', '"') + "} 1\n";
+      serve(text.getBytes(StandardCharsets.UTF_8), false);
+    }
+    compare((server, scrape) -> assertThat(samples(scrape, "m")).hasSize(5));
+  }
+
+  @Test
+  void nulInAComment_isReadAsPrometheusReadsIt() throws IOException {
+    for (String end : COMMENTS) {
+      for (int i = 0; i <= end.length(); i++) {
+        String text = "m 1\n" + end.substring(0, i) + "\0" + end.substring(i);
+        serve(text.getBytes(StandardCharsets.UTF_8), end.contains("EOF"));
+      }
+    }
+    compare(
+        (server, scrape) ->
+            assertThat(samples(scrape, "up")).extracting(Sample::value).contains(0.0, 1.0));
   }
 
   @Test
