@@ -49,6 +49,7 @@ class DocsIT {
       lab.show(List.of("leader-lost"));
       String config = PrometheusConfig.of(lab.exporters());
       try (ServerProcess prometheus = ServerProcess.startPrometheus(program, config, temp)) {
+        awaitFirstScrapes(prometheus.uri());
         Process service = start(transcript, prometheus.uri());
         try (BufferedReader log = service.inputReader()) {
           List<String> told = new ArrayList<>();
@@ -72,6 +73,19 @@ class DocsIT {
         }
       }
     }
+  }
+
+  /** Otherwise, the log may report the outage of Consul as one without any samples. */
+  private static void awaitFirstScrapes(URI prometheus) {
+    HttpClient client = HttpClient.newHttpClient();
+    HttpRequest request = HttpRequest.newBuilder(prometheus.resolve("/api/v1/targets")).build();
+    Polling.await(
+        () -> {
+          String targets = client.send(request, BodyHandlers.ofString()).body();
+          return targets.contains("\"health\":\"up\"")
+              && !targets.contains("\"health\":\"unknown\"");
+        },
+        () -> "Prometheus has not scraped all targets");
   }
 
   private static String transcript() throws IOException {
@@ -115,7 +129,7 @@ class DocsIT {
     return shown;
   }
 
-  /** A Prometheus that has just begun does not know all of the lab at once. */
+  /** The first round of the service may not have ended yet. */
   private static void awaitReply(String uri, String expected) throws Exception {
     HttpClient client = HttpClient.newHttpClient();
     HttpRequest request = HttpRequest.newBuilder(URI.create(uri)).build();
