@@ -2,10 +2,6 @@ package dev.panopticon.core.internal.incident;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ComponentStatus;
-import dev.panopticon.core.cluster.Fault;
-import dev.panopticon.core.cluster.RootCause;
-import dev.panopticon.core.evidence.Signs;
-import dev.panopticon.core.incident.Failure.History;
 import dev.panopticon.core.incident.Failure.Notice;
 import dev.panopticon.core.incident.Failure.Place;
 import dev.panopticon.core.incident.Failure.State;
@@ -13,27 +9,18 @@ import dev.panopticon.core.internal.incident.Observation.Reading;
 import dev.panopticon.core.rating.Rating;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** Opens a failure when new samples show it, and ends it only on evidence. */
+/** Follows the known failures through a round, and ends each only on evidence. */
 final class Failures {
-
-  /** Further failing targets of one check are not told apart, which limits the saved state. */
-  private static final int MAX_TARGETS = 500;
 
   private final Observation round;
   private final Blame blame;
   private final Acknowledgements acknowledgements;
-  private final List<TrackedFailure> past = new ArrayList<>();
-  private final Map<List<String>, List<TrackedFailure>> byCheck = new LinkedHashMap<>();
+  private final FailuresByCheck byCheck = new FailuresByCheck();
 
   Failures(Observation round, Blame blame, Acknowledgements acknowledgements) {
     this.acknowledgements = acknowledgements;
@@ -43,9 +30,9 @@ final class Failures {
 
   /** Updates the known failures, and returns them followed by the new ones. */
   List<TrackedFailure> update(List<TrackedIncident> incidents, NodeOwners owners) {
-    incidents.forEach(one -> past.addAll(one.past));
+    List<TrackedFailure> past = incidents.stream().flatMap(one -> one.past.stream()).toList();
     List<TrackedFailure> known = incidents.stream().flatMap(one -> one.failures.stream()).toList();
-    known.forEach(failure -> ofCheck(failure.place).add(failure));
+    known.forEach(failure -> byCheck.at(failure.place).add(failure));
     List<TrackedFailure> lasted =
         known.stream().filter(one -> one.lasts() && !NodeOwners.isOfOwner(one.place)).toList();
     Set<TrackedFailure> passedAlone =
@@ -54,32 +41,30 @@ final class Failures {
       State next = state(failure);
       if (passedAlone.contains(failure) && hasMissedItsEnd(failure, next)) {
         Instant passedAt = failure.changedAt;
-        change(failure, State.OVER);
+        failure.change(State.OVER, round);
         failure.changedAt = passedAt;
         continue;
       }
       // Otherwise, its next outage would pass for the old one, however long the gap is.
       boolean isOver =
           passedAlone.contains(failure) && (next == State.UNSEEN || next == State.REMOVED);
-      change(failure, isOver ? State.OVER : next);
+      failure.change(isOver ? State.OVER : next, round);
     }
     lasted.stream()
         .filter(one -> !one.lasts() && one.isAnnounced())
         .forEach(this::continueIfMilder);
-    List<Place> troubled = round.troubledPlaces();
-    troubled.forEach(this::openIfNew);
-    troubled.forEach(this::noteIfUnconfirmed);
+    new NewFailures(round, blame, acknowledgements, byCheck, past).openAll();
     known.stream()
         .filter(one -> one.lasts() && NodeOwners.isOfOwner(one.place))
-        .forEach(one -> change(one, owners.state(one)));
-    return byCheck.values().stream().flatMap(List::stream).toList();
+        .forEach(one -> one.change(owners.state(one), round));
+    return byCheck.all();
   }
 
   /** Returns whether a target was last seen to work, while another one has paged and fails. */
   private boolean passesAlone(TrackedFailure failure) {
     return failure.state == State.PASSING
         && !failure.place.target().isEmpty()
-        && ofCheck(failure.place).stream()
+        && byCheck.at(failure.place).stream()
             .anyMatch(one -> one.isCritical() && one.isFailing() && one.isAnnounced());
   }
 
@@ -198,46 +183,6 @@ final class Failures {
             .isPresent();
   }
 
-  private void change(TrackedFailure failure, State next) {
-    State last = failure.state;
-    Instant lastReturn = failure.returnedAt;
-    if ((last == State.PASSING || last == State.OVER)
-        && (next == State.FAILING || next == State.HELD)) {
-      failure.history = Recurrence.resumed(failure, round.at);
-      noteReturn(failure, failure);
-    } else if (last == State.UNSEEN && next != last && next != State.PASSING) {
-      // A gap does not show that a failure has lasted without a pause.
-      failure.returnedAt = failure.returnedAt.plus(Duration.between(failure.changedAt, round.at));
-    } else if (last == State.PASSING && !round.isWithin(Times.MAX_PAUSE, failure.changedAt)) {
-      failure.returns = 0; // it has stopped coming back, even if its rating is still held
-    }
-    if (next == State.OVER
-        && failure.isCritical()
-        && (failure.isAnnounced() || failure.notice == Notice.COVERED)) {
-      failure.history = Recurrence.ended(failure, round.at);
-      failure.returnedAt = lastReturn; // a gap before its end does not show another return either
-    }
-    failure.state = next;
-    failure.changedAt = next == last ? failure.changedAt : round.at;
-  }
-
-  private void noteReturn(TrackedFailure failure, TrackedFailure earlier) {
-    failure.longestPause =
-        Times.max(earlier.longestPause, Duration.between(earlier.changedAt, round.at));
-    failure.returns = hasStoppedReturning(earlier) ? 1 : earlier.returns + 1;
-    failure.returnedAt = round.at;
-  }
-
-  /**
-   * Returns whether a resolved failure has missed its next return. The time since its end does not
-   * show that, because a gap can delay the end.
-   */
-  private boolean hasStoppedReturning(TrackedFailure earlier) {
-    return !earlier.lasts()
-        && !earlier.hasAlert()
-        && !round.isWithin(Times.LASTING.plus(Times.MAX_PAUSE), earlier.returnedAt);
-  }
-
   /** A check that has only improved stays in its incident, so that this is not resolved. */
   private void continueIfMilder(TrackedFailure ended) {
     Place place = ended.place;
@@ -250,7 +195,7 @@ final class Failures {
       rest = Rating.worst(rest, Rating.WARNING);
     }
     boolean hasFailure =
-        ofCheck(place).stream()
+        byCheck.at(place).stream()
             .anyMatch(
                 one ->
                     one.lasts()
@@ -261,163 +206,12 @@ final class Failures {
         && !hasFailure
         && !blame.areNodesBack(place)) {
       TrackedFailure milder =
-          TrackedFailure.open(with(place, "", place.nodes()), rest, ended.since, round.at);
+          TrackedFailure.open(
+              TrackedFailure.placeWith(place, "", place.nodes()), rest, ended.since, round.at);
       milder.notice = Notice.ANNOUNCED;
       milder.state = state(milder);
       milder.moveTo(ended.incident);
-      ofCheck(place).add(milder);
+      byCheck.at(place).add(milder);
     }
-  }
-
-  private void openIfNew(Place found) {
-    Reading reading = round.read(found).orElseThrow();
-    Rating severity = reading.fresh();
-    if (severity.isHealthy()) {
-      return;
-    }
-    List<TrackedFailure> lasting = ofCheck(found).stream().filter(TrackedFailure::lasts).toList();
-    List<String> lost = blame.lostNodes(found, severity);
-    List<String> newlyLost = new ArrayList<>(lost);
-    lasting.forEach(one -> newlyLost.removeAll(one.place.nodes()));
-    Place place =
-        with(
-            found,
-            severity == Rating.CRITICAL ? found.target() : "",
-            newlyLost.isEmpty() ? lost : newlyLost);
-    // A further lost node is a failure of its own, once its hold time has decided how severe.
-    boolean isFurtherNode = !newlyLost.isEmpty() && reading.measured() == severity;
-    for (TrackedFailure known : lasting) {
-      boolean includesIt =
-          (known.severity.isWorseThan(severity) && known.isAnnounced())
-              || (known.severity == severity && known.isAt(place));
-      if (includesIt && (known.place.nodes().isEmpty() || !isFurtherNode)) {
-        if (!known.isAnnounced() && known.place.nodes().isEmpty()) {
-          known.place = with(known.place, known.place.target(), place.nodes());
-        }
-        return;
-      }
-    }
-    if (lasting.size() < MAX_TARGETS) {
-      open(place, severity, lasting);
-    }
-  }
-
-  private void open(Place place, Rating severity, List<TrackedFailure> lasting) {
-    Optional<TrackedFailure> earlier =
-        ofCheck(place).stream()
-            .filter(
-                one ->
-                    !one.lasts()
-                        && one.isAnnounced()
-                        && one.severity == severity
-                        && one.isAt(place))
-            .filter(
-                one ->
-                    round.isWithin(
-                        blame.isSymptom(place) ? Times.LINGER : Times.MAX_PAUSE, one.changedAt))
-            .filter(one -> !blame.areNodesBack(one.place))
-            .filter(one -> hasSameCause(place, one) || comesAndGoes(place, one))
-            .reduce((first, later) -> later);
-    if (earlier.filter(one -> one.hasAlert() && hasSameCause(place, one)).isPresent()) {
-      change(earlier.get(), State.FAILING);
-      return;
-    }
-    boolean isFurtherTarget =
-        lasting.stream().anyMatch(one -> one.isCritical() && one.incident != null);
-    Instant since =
-        round.fault(place).filter(any -> !isFurtherTarget).map(Fault::since).orElse(round.at);
-    TrackedFailure failure = TrackedFailure.open(place, severity, since, round.at);
-    earlier.ifPresent(one -> noteReturn(failure, one));
-    Stream.concat(past.stream(), ofCheck(place).stream())
-        .filter(
-            one ->
-                failure.isCritical()
-                    && !one.lasts()
-                    && !one.history.equals(History.NONE)
-                    && one.isAt(place)
-                    && one.place.nodes().equals(place.nodes()))
-        .findFirst()
-        .ifPresent(last -> inherit(failure, last));
-    ofCheck(place).add(failure);
-  }
-
-  /** Promise 8: a return that a person expects continues the acknowledged alert. */
-  private void inherit(TrackedFailure failure, TrackedFailure last) {
-    boolean hasSameCause = hasSameCause(failure.place, last);
-    failure.history =
-        hasSameCause
-            ? Recurrence.inherited(last, round.at)
-            : Recurrence.anew(last.history.pages(), 0);
-    if (hasSameCause
-        && last.isAnnounced()
-        && !new Worsening(round, acknowledgements).isWorseThanBefore(failure)
-        && acknowledgements.expects(last, Objects.requireNonNull(last.incident))) {
-      failure.notice = Notice.ANNOUNCED;
-      failure.moveTo(last.incident);
-    }
-    last.history = History.NONE;
-  }
-
-  /** A hold time can run out in a gap. That counts as downtime, but pages only with new samples. */
-  private void noteIfUnconfirmed(Place place) {
-    Rating rating = round.read(place).orElseThrow().inEffect();
-    boolean isOwn =
-        place.component().equals(RootCause.SOURCE)
-            || round
-                .check(place)
-                .filter(check -> Signs.isOwn(check) && !check.isPartOfOutage())
-                .isPresent();
-    if (isOwn
-        && !(rating == Rating.UNKNOWN && round.isSourceEmpty() && !place.check().isEmpty())
-        && ofCheck(place).stream()
-            .noneMatch(
-                one -> (one.lasts() || one.hasAlert()) && !rating.isWorseThan(one.severity))) {
-      TrackedFailure failure =
-          TrackedFailure.open(
-              with(place, place.target(), blame.lostNodes(place, rating)),
-              rating,
-              round.fault(place).map(Fault::since).orElse(round.at),
-              round.at);
-      failure.state = State.HELD;
-      ofCheck(place).add(failure);
-    }
-  }
-
-  /**
-   * A failure that has returned before is flapping under any cause. So is one that is back at once,
-   * unless it is a symptom of another fault.
-   */
-  private boolean comesAndGoes(Place place, TrackedFailure earlier) {
-    return earlier.returns > 0
-        || (round.isWithin(Times.MAX_FIRST_PAUSE, earlier.changedAt)
-            && !hasNewCause(place, earlier));
-  }
-
-  /** Two faults of different components that have the same symptom are not one that returns. */
-  private boolean hasNewCause(Place place, TrackedFailure earlier) {
-    return blame.isSymptom(place)
-        && !Objects.requireNonNull(earlier.incident).cause.equals(place.component())
-        && blame.roots(place).stream()
-            .flatMap(root -> round.status.component(root).flatMap(ComponentStatus::since).stream())
-            .anyMatch(earlier.changedAt::isBefore);
-  }
-
-  /** A symptom that returns for another reason does not continue its old incident. */
-  private boolean hasSameCause(Place place, TrackedFailure earlier) {
-    TrackedIncident incident = Objects.requireNonNull(earlier.incident);
-    return incident.cause.equals(blame.causeId(place))
-        || incident.failures.stream().anyMatch(one -> blame.roots(place).contains(one.component()));
-  }
-
-  private List<TrackedFailure> ofCheck(Place place) {
-    // An owner's failure does not stand for one that the component gets from a dependency.
-    String node = NodeOwners.isOfOwner(place) ? place.target() : "";
-    return byCheck.computeIfAbsent(
-        List.of(place.component(), place.check(), node), key -> new ArrayList<>());
-  }
-
-  static Place with(Place place, String target, List<String> nodes) {
-    return new Place(
-        place.component(), place.check(), target, nodes, place.family(), place.isWorkload());
   }
 }

@@ -148,7 +148,8 @@ public record FoundAlert(
    */
   private void assign(TrackedFailure failure, TrackedIncident home) {
     if (reports(failure.place) && !failure.severity.isWorseThan(alert.severity())) {
-      failure.place = Failures.with(failure.place, failure.place.target(), alert.group().nodes());
+      failure.place =
+          TrackedFailure.placeWith(failure.place, failure.place.target(), alert.group().nodes());
       failure.since = Times.min(failure.since, alert.since());
       failure.notice = Notice.ANNOUNCED;
       failure.moveTo(home);

@@ -50,7 +50,8 @@ public final class NodeOwners {
     List<TrackedFailure> failures = new ArrayList<>();
     byOwner.forEach(
         (due, nodes) -> {
-          Place place = Failures.with(round.place(due.owner(), "", ""), nodes.get(0), nodes);
+          Place place =
+              TrackedFailure.placeWith(round.place(due.owner(), "", ""), nodes.get(0), nodes);
           Instant since =
               Collections.min(outages(nodes, due.severity()).map(one -> one.since).toList());
           failures.add(TrackedFailure.open(place, due.severity(), since, round.at));

@@ -69,9 +69,7 @@ record Recovery(
 
   private void resume(TrackedFailure failure) {
     boolean isHidden = round.read(failure.place).orElseThrow().isHidden();
-    failure.history = Recurrence.resumed(failure, round.at);
-    failure.state = isHidden ? Failure.State.UNSEEN : Failure.State.HELD;
-    failure.changedAt = round.at;
+    failure.resume(isHidden ? Failure.State.UNSEEN : Failure.State.HELD, round.at);
   }
 
   private Rating neededSeverity(Alert alert) {

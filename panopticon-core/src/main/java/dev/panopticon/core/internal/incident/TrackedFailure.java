@@ -9,6 +9,7 @@ import dev.panopticon.core.incident.Failure.State;
 import dev.panopticon.core.rating.Rating;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A mutable copy of a {@link Failure}, which exists only while one round is processed. */
@@ -57,6 +58,11 @@ final class TrackedFailure {
         new Failure(place, severity, since, Notice.WAITING, State.FAILING, course), at);
   }
 
+  static Place placeWith(Place place, String target, List<String> nodes) {
+    return new Place(
+        place.component(), place.check(), target, nodes, place.family(), place.isWorkload());
+  }
+
   Failure toFailure() {
     return new Failure(
         place,
@@ -76,6 +82,50 @@ final class TrackedFailure {
     if (other != null) {
       other.failures.add(this);
     }
+  }
+
+  void change(State next, Observation round) {
+    State last = state;
+    Instant lastReturn = returnedAt;
+    if ((last == State.PASSING || last == State.OVER)
+        && (next == State.FAILING || next == State.HELD)) {
+      history = Recurrence.resumed(this, round.at);
+      noteReturnOf(this, round);
+    } else if (last == State.UNSEEN && next != last && next != State.PASSING) {
+      // A gap does not show that a failure has lasted without a pause.
+      returnedAt = returnedAt.plus(Duration.between(changedAt, round.at));
+    } else if (last == State.PASSING && !round.isWithin(Times.MAX_PAUSE, changedAt)) {
+      returns = 0; // it has stopped coming back, even if its rating is still held
+    }
+    if (next == State.OVER && isCritical() && (isAnnounced() || notice == Notice.COVERED)) {
+      history = Recurrence.ended(this, round.at);
+      returnedAt = lastReturn; // a gap before its end does not show another return either
+    }
+    state = next;
+    changedAt = next == last ? changedAt : round.at;
+  }
+
+  /** Takes back the end of a failure that has only paused, which does not count as a return. */
+  void resume(State next, Instant at) {
+    history = Recurrence.resumed(this, at);
+    state = next;
+    changedAt = at;
+  }
+
+  void noteReturnOf(TrackedFailure earlier, Observation round) {
+    longestPause = Times.max(earlier.longestPause, Duration.between(earlier.changedAt, round.at));
+    returns = earlier.hasStoppedReturning(round) ? 1 : earlier.returns + 1;
+    returnedAt = round.at;
+  }
+
+  /**
+   * Returns whether a resolved failure has missed its next return. The time since its end does not
+   * show that, because a gap can delay the end.
+   */
+  private boolean hasStoppedReturning(Observation round) {
+    return !lasts()
+        && !hasAlert()
+        && !round.isWithin(Times.LASTING.plus(Times.MAX_PAUSE), returnedAt);
   }
 
   String component() {

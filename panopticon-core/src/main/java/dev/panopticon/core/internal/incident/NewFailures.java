@@ -1,0 +1,177 @@
+package dev.panopticon.core.internal.incident;
+
+import dev.panopticon.core.cluster.ComponentStatus;
+import dev.panopticon.core.cluster.Fault;
+import dev.panopticon.core.cluster.RootCause;
+import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.incident.Failure.History;
+import dev.panopticon.core.incident.Failure.Notice;
+import dev.panopticon.core.incident.Failure.Place;
+import dev.panopticon.core.incident.Failure.State;
+import dev.panopticon.core.internal.incident.Observation.Reading;
+import dev.panopticon.core.rating.Rating;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Opens a failure when new samples show it, or takes up an ended one that has come back. */
+record NewFailures(
+    Observation round,
+    Blame blame,
+    Acknowledgements acknowledgements,
+    FailuresByCheck byCheck,
+    List<TrackedFailure> past) {
+
+  /** Further failing targets of one check are not told apart, which limits the saved state. */
+  private static final int MAX_TARGETS = 500;
+
+  void openAll() {
+    List<Place> troubled = round.troubledPlaces();
+    troubled.forEach(this::openIfNew);
+    troubled.forEach(this::noteIfUnconfirmed);
+  }
+
+  private void openIfNew(Place found) {
+    Reading reading = round.read(found).orElseThrow();
+    Rating severity = reading.fresh();
+    if (severity.isHealthy()) {
+      return;
+    }
+    List<TrackedFailure> lasting =
+        byCheck.at(found).stream().filter(TrackedFailure::lasts).toList();
+    List<String> lost = blame.lostNodes(found, severity);
+    List<String> newlyLost = new ArrayList<>(lost);
+    lasting.forEach(one -> newlyLost.removeAll(one.place.nodes()));
+    Place place =
+        TrackedFailure.placeWith(
+            found,
+            severity == Rating.CRITICAL ? found.target() : "",
+            newlyLost.isEmpty() ? lost : newlyLost);
+    // A further lost node is a failure of its own, once its hold time has decided how severe.
+    boolean isFurtherNode = !newlyLost.isEmpty() && reading.measured() == severity;
+    for (TrackedFailure known : lasting) {
+      boolean includesIt =
+          (known.severity.isWorseThan(severity) && known.isAnnounced())
+              || (known.severity == severity && known.isAt(place));
+      if (includesIt && (known.place.nodes().isEmpty() || !isFurtherNode)) {
+        if (!known.isAnnounced() && known.place.nodes().isEmpty()) {
+          known.place = TrackedFailure.placeWith(known.place, known.place.target(), place.nodes());
+        }
+        return;
+      }
+    }
+    if (lasting.size() < MAX_TARGETS) {
+      open(place, severity, lasting);
+    }
+  }
+
+  private void open(Place place, Rating severity, List<TrackedFailure> lasting) {
+    Optional<TrackedFailure> earlier =
+        byCheck.at(place).stream()
+            .filter(
+                one ->
+                    !one.lasts()
+                        && one.isAnnounced()
+                        && one.severity == severity
+                        && one.isAt(place))
+            .filter(
+                one ->
+                    round.isWithin(
+                        blame.isSymptom(place) ? Times.LINGER : Times.MAX_PAUSE, one.changedAt))
+            .filter(one -> !blame.areNodesBack(one.place))
+            .filter(one -> hasSameCause(place, one) || comesAndGoes(place, one))
+            .reduce((first, later) -> later);
+    if (earlier.filter(one -> one.hasAlert() && hasSameCause(place, one)).isPresent()) {
+      earlier.get().change(State.FAILING, round);
+      return;
+    }
+    boolean isFurtherTarget =
+        lasting.stream().anyMatch(one -> one.isCritical() && one.incident != null);
+    Instant since =
+        round.fault(place).filter(any -> !isFurtherTarget).map(Fault::since).orElse(round.at);
+    TrackedFailure failure = TrackedFailure.open(place, severity, since, round.at);
+    earlier.ifPresent(one -> failure.noteReturnOf(one, round));
+    Stream.concat(past.stream(), byCheck.at(place).stream())
+        .filter(
+            one ->
+                failure.isCritical()
+                    && !one.lasts()
+                    && !one.history.equals(History.NONE)
+                    && one.isAt(place)
+                    && one.place.nodes().equals(place.nodes()))
+        .findFirst()
+        .ifPresent(last -> inherit(failure, last));
+    byCheck.at(place).add(failure);
+  }
+
+  /** Promise 8: a return that a person expects continues the acknowledged alert. */
+  private void inherit(TrackedFailure failure, TrackedFailure last) {
+    boolean hasSameCause = hasSameCause(failure.place, last);
+    failure.history =
+        hasSameCause
+            ? Recurrence.inherited(last, round.at)
+            : Recurrence.anew(last.history.pages(), 0);
+    if (hasSameCause
+        && last.isAnnounced()
+        && !new Worsening(round, acknowledgements).isWorseThanBefore(failure)
+        && acknowledgements.expects(last, Objects.requireNonNull(last.incident))) {
+      failure.notice = Notice.ANNOUNCED;
+      failure.moveTo(last.incident);
+    }
+    last.history = History.NONE;
+  }
+
+  /** A hold time can run out in a gap. That counts as downtime, but pages only with new samples. */
+  private void noteIfUnconfirmed(Place place) {
+    Rating rating = round.read(place).orElseThrow().inEffect();
+    boolean isOwn =
+        place.component().equals(RootCause.SOURCE)
+            || round
+                .check(place)
+                .filter(check -> Signs.isOwn(check) && !check.isPartOfOutage())
+                .isPresent();
+    if (isOwn
+        && !(rating == Rating.UNKNOWN && round.isSourceEmpty() && !place.check().isEmpty())
+        && byCheck.at(place).stream()
+            .noneMatch(
+                one -> (one.lasts() || one.hasAlert()) && !rating.isWorseThan(one.severity))) {
+      TrackedFailure failure =
+          TrackedFailure.open(
+              TrackedFailure.placeWith(place, place.target(), blame.lostNodes(place, rating)),
+              rating,
+              round.fault(place).map(Fault::since).orElse(round.at),
+              round.at);
+      failure.state = State.HELD;
+      byCheck.at(place).add(failure);
+    }
+  }
+
+  /**
+   * A failure that has returned before is flapping under any cause. So is one that is back at once,
+   * unless it is a symptom of another fault.
+   */
+  private boolean comesAndGoes(Place place, TrackedFailure earlier) {
+    return earlier.returns > 0
+        || (round.isWithin(Times.MAX_FIRST_PAUSE, earlier.changedAt)
+            && !hasNewCause(place, earlier));
+  }
+
+  /** Two faults of different components that have the same symptom are not one that returns. */
+  private boolean hasNewCause(Place place, TrackedFailure earlier) {
+    return blame.isSymptom(place)
+        && !Objects.requireNonNull(earlier.incident).cause.equals(place.component())
+        && blame.roots(place).stream()
+            .flatMap(root -> round.status.component(root).flatMap(ComponentStatus::since).stream())
+            .anyMatch(earlier.changedAt::isBefore);
+  }
+
+  /** A symptom that returns for another reason does not continue its old incident. */
+  private boolean hasSameCause(Place place, TrackedFailure earlier) {
+    TrackedIncident incident = Objects.requireNonNull(earlier.incident);
+    return incident.cause.equals(blame.causeId(place))
+        || incident.failures.stream().anyMatch(one -> blame.roots(place).contains(one.component()));
+  }
+}
