@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  * slow requests, lost traffic or a failed probe. Each fault is explained by the first rule that has
  * a candidate which no {@link Veto} rejects, and then by all such candidates of that rule.
  * Candidates are always faults of other components. A component with a fault that no rule explains
- * is a root cause, whether or not it explains anything. No rule explains a wrong query.
+ * is a root cause, whether or not it explains anything. A wrong query is neither explained nor a
+ * candidate.
  *
  * <p>{@link Topology} says what a component <i>may need</i>: its dependencies except those with
  * {@code none}, and the guesses of its stack. A service may need the stores of its stack, and the
@@ -432,6 +433,7 @@ enum BlameRule {
       }
     }
     List<Trouble> causes = new ArrayList<>(candidates(fault, all).toList());
+    causes.removeIf(Trouble::isWrongQuery);
     for (Veto veto : vetoes) {
       if (causes.removeIf(cause -> veto.rejects(cause, fault, all))) {
         trial.listener().accept(veto);

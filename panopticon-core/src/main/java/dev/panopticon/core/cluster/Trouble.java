@@ -64,8 +64,8 @@ record Trouble(
   }
 
   /**
-   * Returns whether it is a mistake in the rules, which no other component can cause. Checks that
-   * wait for discovery are rejected too, but are not mistaken.
+   * Returns whether it is a mistake in the rules, which is neither a cause nor an effect. Checks
+   * that wait for discovery are rejected too, but are not mistaken.
    */
   boolean isWrongQuery() {
     return check != null

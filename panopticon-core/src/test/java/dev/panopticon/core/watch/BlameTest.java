@@ -212,6 +212,22 @@ class BlameTest {
     assertThat(BlameScene.causes(scene(components).set(votes).evaluate())).isEqualTo(expected);
   }
 
+  @ParameterizedTest(name = "{0} with {1}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          app: db maybe; db | app/errors warning, db/disk wrong                  | app warning, db unknown
+          app: db soft; db  | app/errors warning, db/disk wrong                  | app warning, db unknown
+          app: db hard; db  | app/errors warning, db/disk wrong                  | app warning, db unknown
+          app: db hard; db  | app/disk warning, db/disk wrong                    | app warning, db unknown
+          app: db hard; db  | db/disk wrong                                      | db unknown
+          app: db hard; db  | app/errors critical, db/disk wrong, db/up critical | db critical
+          """)
+  void evaluate_wrongQuery_explainsNoFault(String components, String votes, String expected) {
+    assertThat(BlameScene.causes(scene(components).set(votes).evaluate())).isEqualTo(expected);
+  }
+
   @ParameterizedTest
   @CsvSource({"60, 15 cache critical", "75, '15 cache critical > 90 app critical, cache critical'"})
   void watch_deadCache_isHarmlessAfterAMinute(int seconds, String expected) {
