@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Promise 5: lowers or ends an alert only when its failures are over, and not expected back. */
 record Recovery(
@@ -81,16 +82,25 @@ record Recovery(
     boolean isFading =
         own.stream().anyMatch(one -> one.lasts() && !isKeptWarning(one))
             && own.stream().noneMatch(TrackedFailure::isFailing);
-    return own.stream()
-        .filter(
-            one ->
-                one.lasts()
-                    || isFading
-                    || mayReturn(one)
-                    || waitsForTheRest(one)
-                    || acknowledgements.expects(one, incident))
+    Stream<TrackedFailure> awaited =
+        own.stream()
+            .filter(
+                one ->
+                    one.lasts()
+                        || isFading
+                        || mayReturn(one)
+                        || waitsForTheRest(one)
+                        || acknowledgements.expects(one, incident));
+    return Stream.concat(awaited, muted(alert.component()))
         .map(one -> Rating.best(one.severity, alert.severity()))
         .reduce(Rating.HEALTHY, Rating::worst);
+  }
+
+  /** A maintenance keeps a failure from paging, but its component has not recovered. */
+  private Stream<TrackedFailure> muted(String component) {
+    return incident
+        .lasting()
+        .filter(one -> one.notice == Failure.Notice.MUTED && one.component().equals(component));
   }
 
   /**

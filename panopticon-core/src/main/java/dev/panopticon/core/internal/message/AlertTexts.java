@@ -79,10 +79,16 @@ public final class AlertTexts {
         .toList();
   }
 
-  /** Returns the lasting failures that an alert reports. */
+  /** Returns the lasting failures that an alert reports, or else the muted ones that keep it. */
   public static List<Failure> failures(Incident incident, Incident.Alert alert) {
+    List<Failure> announced = failures(incident, alert, Failure.Notice.ANNOUNCED);
+    return announced.isEmpty() ? failures(incident, alert, Failure.Notice.MUTED) : announced;
+  }
+
+  private static List<Failure> failures(
+      Incident incident, Incident.Alert alert, Failure.Notice notice) {
     return incident.failures().stream()
-        .filter(one -> one.lasts() && one.notice() == Failure.Notice.ANNOUNCED)
+        .filter(one -> one.lasts() && one.notice() == notice)
         .filter(one -> one.place().component().equals(alert.component()))
         .toList();
   }

@@ -112,6 +112,11 @@ class AlertSeveritiesIT {
           acknowledged after     | redis=2 errors=2 +3; ack:redis +1        | redis critical, app critical with redis; redis critical, app critical with redis
           cause of another check | queue=2 heap=1 +30; mute:redis redis=2 errors=2 +3 | queue critical, app warning; queue critical, app warning, app critical with redis
           unrelated loud cause   | queue=2 +30; mute:redis redis=2 errors=2 +3 | queue critical; queue critical, app critical with redis
+          muted fault goes on    | errors=1 +3; mute:app heap=1 +1; errors=0 +3; heap=0 +1 | app warning; app warning; app warning; none
+          muted fault is milder  | errors=2 +9; mute:app heap=1 +1; errors=0 +3; heap=0 +1 | app critical; app critical; app warning; none
+          muted fault is worse   | errors=1 +3; mute:app heap=2 +1; errors=0 +3; +15 | app warning; app warning; app warning; app critical
+          muted fault and restart | errors=2 +9; mute:app heap=2 +1; errors=0 +3; restart +1; heap=0 +3 | app critical; app critical; app critical; app critical; none
+          muted fault alone      | mute:app heap=2 +3; +15                  | none; app critical
           """)
   void alerts_afterEachStep(String name, String steps, String expected) {
     round();
@@ -147,6 +152,18 @@ class AlertSeveritiesIT {
     List.of("+1", "heap=1", "+30", "db=2", "+1").forEach(this::run);
 
     assertThat(firing().get(0).notes().summary()).contains("heap").doesNotContain("critical");
+  }
+
+  @Test
+  void alertThatAMutedFaultKeeps_describesIt_andPagesAfterTheMaintenance() {
+    List.of("+1", "errors=2", "+9", "mute:app", "heap=2", "+1", "errors=0", "+3")
+        .forEach(this::run);
+    Alert kept = firing().get(0);
+
+    run("+15");
+
+    assertThat(kept.notes().summary()).contains("heap").doesNotContain("errors");
+    assertThat(firing()).singleElement().extracting(Alert::name).isNotEqualTo(kept.name());
   }
 
   @Test
