@@ -202,21 +202,10 @@ class BlameTest {
       delimiter = '|',
       textBlock =
           """
-          app: db maybe; db | app/errors wrong, db/errors wrong | app unknown, db unknown
-          app: db hard; db  | app/disk wrong, db/disk wrong     | db unknown, app unknown
-          app: db maybe; db | app/errors wrong, db/up critical  | db critical, app unknown
-          app: db hard; db  | app/disk wrong, db/up critical    | db critical, app unknown
-          """)
-  void evaluate_wrongQuery_isExplainedByNoOtherComponent(
-      String components, String votes, String expected) {
-    assertThat(BlameScene.causes(scene(components).set(votes).evaluate())).isEqualTo(expected);
-  }
-
-  @ParameterizedTest(name = "{0} with {1}")
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
+          app: db maybe; db | app/errors wrong, db/errors wrong                  | app unknown, db unknown
+          app: db hard; db  | app/disk wrong, db/disk wrong                      | db unknown, app unknown
+          app: db maybe; db | app/errors wrong, db/up critical                   | db critical, app unknown
+          app: db hard; db  | app/disk wrong, db/up critical                     | db critical, app unknown
           app: db maybe; db | app/errors warning, db/disk wrong                  | app warning, db unknown
           app: db soft; db  | app/errors warning, db/disk wrong                  | app warning, db unknown
           app: db hard; db  | app/errors warning, db/disk wrong                  | app warning, db unknown
@@ -224,7 +213,8 @@ class BlameTest {
           app: db hard; db  | db/disk wrong                                      | db unknown
           app: db hard; db  | app/errors critical, db/disk wrong, db/up critical | db critical
           """)
-  void evaluate_wrongQuery_explainsNoFault(String components, String votes, String expected) {
+  void evaluate_wrongQuery_isNeitherCauseNorEffect(
+      String components, String votes, String expected) {
     assertThat(BlameScene.causes(scene(components).set(votes).evaluate())).isEqualTo(expected);
   }
 
