@@ -91,16 +91,11 @@ record Recovery(
                         || mayReturn(one)
                         || waitsForTheRest(one)
                         || acknowledgements.expects(one, incident));
-    return Stream.concat(awaited, muted(alert.component()))
+    Stream<TrackedFailure> muted =
+        incident.muted().filter(one -> one.component().equals(alert.component()));
+    return Stream.concat(awaited, muted)
         .map(one -> Rating.best(one.severity, alert.severity()))
         .reduce(Rating.HEALTHY, Rating::worst);
-  }
-
-  /** A maintenance keeps a failure from paging, but its component has not recovered. */
-  private Stream<TrackedFailure> muted(String component) {
-    return incident
-        .lasting()
-        .filter(one -> one.notice == Failure.Notice.MUTED && one.component().equals(component));
   }
 
   /**

@@ -59,7 +59,9 @@ public final class Summaries {
 
   /** Returns the summary after a round. It stays as it is while no failure is measured. */
   String of(TrackedIncident incident) {
-    if (incident.wasAnnounced && incident.alerts.isEmpty()) {
+    if (incident.wasAnnounced
+        && incident.alerts.isEmpty()
+        && incident.muted().findAny().isEmpty()) {
       return ofResolved(incident.summary);
     }
     return incident.failures.stream()

@@ -1,5 +1,6 @@
 package dev.panopticon.core.internal.incident;
 
+import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.incident.Incident.Alert;
 import dev.panopticon.core.incident.Incident.Grouping;
@@ -146,6 +147,11 @@ final class TrackedIncident {
 
   Stream<TrackedFailure> lasting() {
     return failures.stream().filter(TrackedFailure::lasts);
+  }
+
+  /** Returns the failures that a maintenance keeps from paging, but that are not over. */
+  Stream<TrackedFailure> muted() {
+    return lasting().filter(one -> one.notice == Failure.Notice.MUTED);
   }
 
   List<TrackedFailure> announced(String component) {

@@ -166,6 +166,20 @@ class AlertSeveritiesIT {
     assertThat(firing()).singleElement().extracting(Alert::name).isNotEqualTo(kept.name());
   }
 
+  @ParameterizedTest
+  @CsvSource({"errors=0, false", "errors=0 redis=0, true"})
+  void incidentWhoseLastAlertEnds_isCalledResolved_onlyIfItsMutedCauseIsOver(
+      String repairs, boolean isCalledResolved) {
+    List.of("+1", "mute:redis", "redis=2", "errors=2", "+9").forEach(this::run);
+    List.of(repairs.split(" ", -1)).forEach(this::run);
+
+    String summary = round().state().incidents().get(0).summary();
+
+    assertThat(firing()).isEmpty();
+    assertThat(summary).contains("redis");
+    assertThat(summary.startsWith("Resolved: ")).isEqualTo(isCalledResolved);
+  }
+
   @Test
   void everyReportedRating_hasAnAlertThatIsAsSevere() {
     Random random = new Random(Long.getLong("seed", 1));
