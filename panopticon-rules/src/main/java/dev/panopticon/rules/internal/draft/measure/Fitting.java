@@ -4,6 +4,7 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.internal.text.Text;
+import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.internal.draft.pack.Pack;
@@ -16,12 +17,15 @@ import dev.panopticon.rules.internal.draft.site.RefusalException;
 import dev.panopticon.rules.internal.draft.survey.ServerQueries;
 import dev.panopticon.rules.internal.probe.NoData;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /** Adjusts a draft to what the queries of its own checks return. */
@@ -74,7 +78,12 @@ public final class Fitting {
                       ? switchedOff(limits.apply(one), reasons)
                       : without(limits.apply(one), reasons);
                 })
-            .withRemarks(draft.remarks().withDisabled(disabled).withBlind(blind));
+            .withRemarks(
+                draft
+                    .remarks()
+                    .withDisabled(disabled)
+                    .withBlind(blind)
+                    .withFaults(faults(draft, loaded, metrics)));
     if (draft.following().isPresent()) {
       Following all = draft.following().get();
       List<Following.Sidecar> sidecars =
@@ -100,6 +109,21 @@ public final class Fitting {
       fitted = fitted.omitting(what, isRefilling ? REFILLING : ServerQueries.UNANSWERED);
     }
     return fitted;
+  }
+
+  private static Map<String, Rating> faults(Draft draft, Cluster loaded, UnseenMetrics metrics) {
+    Map<String, Rating> faults = new HashMap<>();
+    BiConsumer<Part, Optional<Component>> note =
+        (part, component) ->
+            component
+                .map(metrics::fault)
+                .filter(rating -> !rating.isHealthy())
+                .ifPresent(rating -> faults.merge(part.id(), rating, Rating::worst));
+    draft.parts().forEach(one -> note.accept(one, draft.componentOf(one, loaded)));
+    draft.following().stream()
+        .flatMap(all -> all.sidecars().stream())
+        .forEach(one -> note.accept(one.part(), one.component(loaded)));
+    return faults;
   }
 
   /**

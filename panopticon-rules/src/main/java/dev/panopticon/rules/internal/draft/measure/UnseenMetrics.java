@@ -38,6 +38,7 @@ final class UnseenMetrics {
   private final Snapshot snapshot;
   private final Set<String> leftOut;
   private final Set<String> missing = new TreeSet<>();
+  private final Map<String, Rating> faults = new HashMap<>();
 
   /** For checks without samples, whose selectors match nothing as they are written. */
   private final NoData series;
@@ -84,8 +85,15 @@ final class UnseenMetrics {
       String id = component.component().id();
       Map<String, Value> own = new LinkedHashMap<>();
       reasons.put(id, own);
-      Map<String, String> lacking =
-          answers(component) ? lacking(component, cluster.hostLabel()) : Map.of();
+      Map<String, String> lacking = Map.of();
+      if (answers(component)) {
+        Map<String, String> withoutSeries = lacking(component, cluster.hostLabel());
+        Rating measured = worstMeasured(component, withoutSeries.keySet());
+        lacking = unexplainedBy(measured, component, withoutSeries);
+        faults.put(id, lacking.equals(withoutSeries) ? Rating.HEALTHY : measured);
+      } else {
+        faults.put(id, Rating.CRITICAL);
+      }
       for (CheckStatus status : component.troubled()) {
         Check check = status.check();
         String unseen = lacking.get(check.id());
@@ -108,6 +116,15 @@ final class UnseenMetrics {
       }
     }
     return reasons;
+  }
+
+  /**
+   * Returns the rating of the fault for which {@link #find} left checks of a component on that it
+   * would otherwise switch off. It is critical if the component does not answer, and healthy if
+   * there is no such fault.
+   */
+  Rating fault(Component component) {
+    return faults.getOrDefault(component.id(), Rating.HEALTHY);
   }
 
   /** Returns the names of the metrics that the checks from {@link #find} lack. */
@@ -153,10 +170,7 @@ final class UnseenMetrics {
         .because(why);
   }
 
-  /**
-   * Returns the selector that each check lacks, by its id. A component with a measured outage lacks
-   * none.
-   */
+  /** Returns the selector that each check lacks, by its id. */
   private Map<String, String> lacking(ComponentStatus component, String hostLabel) {
     Map<String, String> lacking = new HashMap<>();
     for (CheckStatus status : component.troubled()) {
@@ -172,15 +186,25 @@ final class UnseenMetrics {
           .findFirst()
           .ifPresent(selector -> lacking.putIfAbsent(check.id(), selector));
     }
-    List<CheckStatus> measured =
-        component.troubled().stream()
-            .filter(one -> !isSilent(one) && !lacking.containsKey(one.check().id()))
-            .toList();
-    if (!measured.isEmpty()) {
+    return lacking;
+  }
+
+  private static Rating worstMeasured(ComponentStatus component, Set<String> lacking) {
+    return component.troubled().stream()
+        .filter(one -> !isSilent(one) && !lacking.contains(one.check().id()))
+        .map(CheckStatus::rating)
+        .reduce(Rating.HEALTHY, Rating::worst);
+  }
+
+  /** Returns the selectors that a measured fault cannot have emptied. With an outage, none. */
+  private static Map<String, String> unexplainedBy(
+      Rating fault, ComponentStatus component, Map<String, String> lacking) {
+    Map<String, String> others = new HashMap<>(lacking);
+    if (!fault.isHealthy()) {
       checks(component.troubled(), one -> !isSilent(one) && countsSeries(one.check()))
-          .forEach(check -> lacking.remove(check.id()));
+          .forEach(check -> others.remove(check.id()));
     }
-    return measured.stream().anyMatch(one -> one.rating() == Rating.CRITICAL) ? Map.of() : lacking;
+    return fault == Rating.CRITICAL ? Map.of() : others;
   }
 
   /** Returns a selector without series whose stand-in makes the value of a check fail. */

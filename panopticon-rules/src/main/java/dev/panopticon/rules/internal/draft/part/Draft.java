@@ -43,7 +43,7 @@ public record Draft(
         parts,
         List.of(),
         Optional.empty(),
-        new Remarks(site.omissions(), List.of(), List.of(), List.of()));
+        new Remarks(site.omissions(), List.of(), List.of(), List.of(), Map.of()));
   }
 
   /** Returns a copy in which each part is changed, also those that a family has replaced. */

@@ -36,13 +36,18 @@ public record Following(
 
   /** The exporter of a web server or runtime, in the pods of a workload that has another scrape. */
   public record Sidecar(Part part, WorkloadName workload) {
+    /** Returns the component that has its checks in a discovered cluster. */
+    public Optional<Component> component(Cluster cluster) {
+      return member(workload, cluster);
+    }
+
     /**
      * Returns the entries for its checks among those of all components, by their ids in its packs.
      */
     public <V> Map<String, V> ownOf(Map<String, Map<String, V>> byComponent, Cluster cluster) {
       String prefix = Templates.idFor(part.packs().get(0).id()) + "-";
       Map<String, V> own = new HashMap<>();
-      member(workload, cluster)
+      component(cluster)
           .map(one -> byComponent.get(one.id()))
           .orElse(Map.of())
           .forEach(
@@ -60,7 +65,7 @@ public record Following(
           part.packs().get(0).selectors().stream()
               .flatMap(one -> QueryFacts.of(one).metrics().stream())
               .toList();
-      return member(workload, cluster)
+      return component(cluster)
           .filter(
               member ->
                   member.checks().stream()

@@ -1,11 +1,9 @@
 package dev.panopticon.rules.internal.draft.print;
 
 import dev.panopticon.rules.internal.draft.part.Draft;
-import dev.panopticon.rules.internal.draft.part.Following;
 import dev.panopticon.rules.internal.draft.site.RefusalException;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
-import dev.panopticon.rules.internal.yaml.Node.Scalar;
 import dev.panopticon.rules.internal.yaml.YamlReader;
 import dev.panopticon.rules.internal.yaml.YamlValues;
 import dev.panopticon.rules.problem.Place;
@@ -18,11 +16,11 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Prints the drafts of several clusters as one file: first what they share, and then how each
@@ -39,6 +37,12 @@ public final class FleetText {
       clusters:
       """;
 
+  private static final String FAULTY =
+      """
+      # A fault kept `init` from fitting these to the metrics of this cluster: %s.
+      # After the repair, delete their lines here if the shared rules suit it.
+      """;
+
   /** Without any shared component, a cluster that joins later could vanish unnoticed. */
   private static final String PRESENCE =
       """
@@ -52,57 +56,20 @@ public final class FleetText {
             healthy: value == 1
       """;
 
-  /** A key with its value and the comments above it, as lines and as parsed. */
-  private record Block(String text, Node value) {
-
-    boolean isLike(@Nullable Block other) {
-      return other != null && value.flow().equals(other.value().flow());
-    }
-
-    boolean isTemplate() {
-      return value
-          .scalars()
-          .anyMatch(one -> one.text().equals("classpath:" + Following.PACK + ".yaml"));
-    }
-
-    boolean isWhole() {
-      return value instanceof Mapping keys && (keys.has("extends") || keys.has("jobs"));
-    }
-
-    long switchedOff() {
-      return value.scalars().filter(one -> one.text().equals("unmeasured")).count();
-    }
-
-    /** Returns the sum of its whole numbers, most of which count instances. */
-    long size() {
-      return value
-          .scalars()
-          .map(Scalar::text)
-          .filter(one -> one.matches("[0-9]{1,6}"))
-          .mapToLong(Long::parseLong)
-          .sum();
-    }
-
-    Stream<String> needs() {
-      return value instanceof Mapping keys
-          ? Stream.of(
-                  keys.section("depends-on").keys().stream(),
-                  keys.section("behind").keys().stream(),
-                  keys.section("bind").scalars().map(Scalar::text))
-              .flatMap(ids -> ids)
-          : Stream.of();
-    }
-  }
-
   /** The file of one cluster. */
   private record Single(
-      Map<String, Block> settings, Map<String, Block> components, String omissions) {
+      Map<String, Block> settings, Map<String, Block> components, String omissions, int faults) {
+
+    Single withComponents(Map<String, Block> other) {
+      return new Single(settings, other, omissions, faults);
+    }
 
     boolean hasTemplates() {
       return components.values().stream().anyMatch(Block::isTemplate);
     }
 
-    static Single of(String text) {
+    static Single of(String id, Draft draft) {
+      String text = DraftText.movable(id, draft);
       Mapping root = parse(text);
       List<String> lines = text.lines().toList();
       int first = root.keyPlace(COMPONENTS).line();
@@ -117,7 +84,8 @@ public final class FleetText {
       return new Single(
           settings,
           blocks(root.section(COMPONENTS), lines.subList(0, end), first),
-          joined(lines.subList(end, lines.size())));
+          joined(lines.subList(end, lines.size())),
+          draft.remarks().faults().size());
     }
   }
 
@@ -127,11 +95,14 @@ public final class FleetText {
   public static String file(
       String id, String label, Map<String, String> where, Map<String, Draft> drafts) {
     Map<String, Single> files = new LinkedHashMap<>();
-    drafts.forEach((value, draft) -> files.put(value, Single.of(DraftText.movable(id, draft))));
+    drafts.forEach((value, draft) -> files.put(value, Single.of(id, draft)));
+    Map<String, Draft> withLabel = new LinkedHashMap<>(drafts);
+    withLabel.remove("");
+    Map<String, Map<String, Block>> sound =
+        new SoundComponents(withLabel, value -> files.get(value).components()).byCluster();
     List<Single> labelled =
-        files.entrySet().stream()
-            .filter(one -> !one.getKey().isEmpty())
-            .map(Map.Entry::getValue)
+        sound.entrySet().stream()
+            .map(one -> files.get(one.getKey()).withComponents(one.getValue()))
             .toList();
     Single model = model(labelled);
     Map<String, Block> settings = model.settings();
@@ -148,14 +119,31 @@ public final class FleetText {
           settings.keySet().stream()
               .filter(key -> !own.settings().containsKey(key))
               .forEach(key -> keys.append(key).append(": ~\n"));
-          String parts = differing(own.components(), components) + lacking(own, components);
-          keys.append(parts.isEmpty() ? "" : COMPONENTS + ":\n" + parts);
+          String parts =
+              differing(replacing(own.components(), components), components)
+                  + lacking(own, components);
+          keys.append(
+              parts.isEmpty()
+                  ? ""
+                  : COMPONENTS
+                      + ":\n"
+                      + advice(own, sound.getOrDefault(value, own.components()))
+                      + parts);
           text.append("  ")
               .append(YamlValues.name(value))
               .append(keys.isEmpty() ? ": {}\n" : ":\n")
               .append((keys + own.omissions()).indent(4));
         });
     return text.toString();
+  }
+
+  private static String advice(Single own, Map<String, Block> sound) {
+    List<String> replaced =
+        Stream.concat(own.components().keySet().stream(), sound.keySet().stream())
+            .distinct()
+            .filter(id -> !Objects.equals(own.components().get(id), sound.get(id)))
+            .toList();
+    return replaced.isEmpty() ? "" : FAULTY.formatted(String.join(", ", replaced)).indent(2);
   }
 
   private static String selection(String label, Map<String, String> where) {
@@ -169,17 +157,18 @@ public final class FleetText {
 
   /**
    * Returns the cluster whose rules a later one gets. It has the most of the usual components, and
-   * the fewest checks that are switched off. Among equals it is the largest, because sizes are only
-   * ever lowered.
+   * the fewest checks that are switched off or relaxed. Among equals it is the largest, because
+   * sizes are only ever lowered, and then the one with the fewest faults.
    */
   private static Single model(List<Single> clusters) {
     return Collections.max(
         clusters,
         Comparator.comparingInt((Single one) -> usual(one, clusters).size())
             .thenComparingLong(
-                one -> -usual(one, clusters).values().stream().mapToLong(Block::switchedOff).sum())
+                one -> -usual(one, clusters).values().stream().mapToLong(Block::relaxed).sum())
             .thenComparingLong(
-                one -> usual(one, clusters).values().stream().mapToLong(Block::size).sum()));
+                one -> usual(one, clusters).values().stream().mapToLong(Block::size).sum())
+            .thenComparingInt(one -> -one.faults()));
   }
 
   /** Returns the components of a cluster that at least half of all have, at any size. */
@@ -233,6 +222,12 @@ public final class FleetText {
             .filter(one -> !(own.hasTemplates() && one.getValue().isTemplate()))
             .map(one -> "  " + one.getKey() + ": ~")
             .toList());
+  }
+
+  private static Map<String, Block> replacing(Map<String, Block> own, Map<String, Block> shared) {
+    Map<String, Block> all = new LinkedHashMap<>(own);
+    all.replaceAll((id, block) -> block.replacing(id, shared.get(id)));
+    return all;
   }
 
   private static String differing(Map<String, Block> own, Map<String, Block> shared) {
