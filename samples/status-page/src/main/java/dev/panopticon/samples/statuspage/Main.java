@@ -82,6 +82,13 @@ public final class Main implements Callable<Integer> {
               + " are excused, and their alerts are muted. Changes take effect without a restart.")
   private @Nullable Path maintenance;
 
+  @Option(
+      names = "--compact-metrics",
+      description =
+          "Leaves the votes out of /metrics, and the series of panopticon_check_rating that are 0."
+              + " For fleets whose metrics exceed the size limit of a scrape.")
+  private boolean hasCompactMetrics;
+
   @Mixin private AlertOptions alerts = new AlertOptions();
 
   @Mixin private WebServerOptions door = new WebServerOptions();
@@ -162,7 +169,8 @@ public final class Main implements Callable<Integer> {
         data,
         Duration.ofDays(replayDays),
         alerts.open(door.externalUrl(), source.hasVerdicts()),
-        Optional.ofNullable(maintenance).map(MaintenanceFile::open));
+        Optional.ofNullable(maintenance).map(MaintenanceFile::open),
+        hasCompactMetrics);
   }
 
   /** Reads the version from the manifest of the jar. */

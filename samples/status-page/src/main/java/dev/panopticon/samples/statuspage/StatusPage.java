@@ -33,16 +33,21 @@ final class StatusPage implements AutoCloseable {
    * @param replay how much of the past is replayed for a new archive; whole hours
    * @param alertmanager returns the Alertmanager for the id of a cluster
    * @param maintenance the file with the planned maintenance of nodes
+   * @param hasCompactMetrics whether the metrics leave out votes, and ratings that a check does not
+   *     have
    */
   record Settings(
       Path data,
       Duration replay,
       Optional<Function<String, Alertmanager>> alertmanager,
-      Optional<MaintenanceFile> maintenance) {}
+      Optional<MaintenanceFile> maintenance,
+      boolean hasCompactMetrics) {}
 
   private StatusPage(List<LiveCluster.Plan> plans, Settings settings, WebServerConfig door) {
     Metrics metrics =
-        new Metrics(plans.size() > 1 || plans.stream().anyMatch(one -> one.rules().isFleet()));
+        new Metrics(
+            plans.size() > 1 || plans.stream().anyMatch(one -> one.rules().isFleet()),
+            settings.hasCompactMetrics());
     clusters = new RunningClusters(plans, settings, metrics);
     try {
       clusters.start();

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,6 +51,36 @@ class MetricsTest {
               "panopticon_component_rating{component=\"web\",env=\"prod\",rating=\"healthy\",team=\"search\"} 1.0");
       assertThat(page.get("/api/v1/status").text())
           .contains("\"labels\":{\"env\":\"prod\",\"team\":\"search\"}");
+    }
+  }
+
+  @Test
+  void compactMetrics_lackOnlyTheVotesAndTheZerosOfChecks() throws Exception {
+    List<String> all = ratingSeries("all");
+    Pattern leftOut = Pattern.compile("^panopticon(_votes|:check_votes|_check_rating\\S+ 0\\.0$)");
+
+    assertThat(all).anyMatch(leftOut.asPredicate());
+    assertThat(ratingSeries("compact", "--compact-metrics"))
+        .contains("panopticon_check_rating{check=\"up\",component=\"web\",rating=\"critical\"} 1.0")
+        .isEqualTo(all.stream().filter(leftOut.asPredicate().negate()).toList());
+  }
+
+  private List<String> ratingSeries(String folder, Object... options) throws Exception {
+    Path rules =
+        Files.writeString(
+            data.resolve("shop.yaml"),
+            "panopticon: 1\ncluster: shop\ncomponents: { web: { jobs: web, voters: 1, for: 0s } }\n");
+    Path samples =
+        Files.writeString(data.resolve("shop.prom"), "up{job=\"web\",instance=\"a\"} 0\n");
+    Object[] arguments =
+        Stream.concat(Stream.of(rules, "--samples", samples), Stream.of(options)).toArray();
+    try (RunningPage page = RunningPage.command(data.resolve(folder), arguments)) {
+      Polling.await().until(() -> page.get("/badge.svg").text().contains("critical"));
+      return page.get("/metrics")
+          .text()
+          .lines()
+          .filter(line -> line.matches("panopticon(:|_votes|_\\w+_rating).*"))
+          .toList();
     }
   }
 

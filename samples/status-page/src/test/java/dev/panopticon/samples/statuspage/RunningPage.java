@@ -152,7 +152,8 @@ public final class RunningPage implements AutoCloseable {
             List.of(
                 new LiveCluster.Plan(
                     shop.rules, rules, feed, Duration.ofSeconds(5), Clock.systemUTC())),
-            new StatusPage.Settings(data, Duration.ofHours(1), Optional.empty(), Optional.empty()),
+            new StatusPage.Settings(
+                data, Duration.ofHours(1), Optional.empty(), Optional.empty(), false),
             WebServerConfig.ofThisMachine(0));
     return new RunningPage(
         page.address(),
@@ -245,7 +246,7 @@ public final class RunningPage implements AutoCloseable {
   static StatusPage start(LiveCluster.Plan plan, Path data, WebServerConfig door) {
     return StatusPage.start(
         List.of(plan),
-        new StatusPage.Settings(data, Duration.ZERO, Optional.empty(), Optional.empty()),
+        new StatusPage.Settings(data, Duration.ZERO, Optional.empty(), Optional.empty(), false),
         door);
   }
 

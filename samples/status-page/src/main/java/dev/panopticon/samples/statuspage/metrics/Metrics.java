@@ -48,8 +48,12 @@ public final class Metrics implements Consumer<Round> {
 
   private record Shown(LiveCluster live, IntSupplier readers, Supplier<AlertState> alerts) {}
 
-  /** Creates the metrics for one or several clusters, which {@link #show} adds. */
-  public Metrics(boolean areSeveral) {
+  /**
+   * Creates the metrics for one or several clusters, which {@link #show} adds.
+   *
+   * @param isCompact whether to leave out the votes, and the ratings that a check does not have
+   */
+  public Metrics(boolean areSeveral, boolean isCompact) {
     this.areSeveral = areSeveral;
     transitions =
         Counter.builder()
@@ -57,7 +61,7 @@ public final class Metrics implements Consumer<Round> {
             .help("Changes of ratings; the cluster itself is the component cluster")
             .labelNames(labels(CLUSTER, "component", "check", "rating"))
             .register(registry);
-    registry.register(new RatingMetrics(() -> shown.stream().map(Shown::live).toList()));
+    registry.register(new RatingMetrics(() -> shown.stream().map(Shown::live).toList(), isCompact));
     GaugeWithCallback.builder()
         .name("panopticon_status_age_seconds")
         .help("Age of the samples behind the latest status")

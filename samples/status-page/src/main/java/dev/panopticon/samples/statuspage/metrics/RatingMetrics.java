@@ -20,15 +20,18 @@ import java.util.stream.Stream;
 /**
  * Collects the ratings and votes of the last status. A rating is a series for each possible value,
  * of which one is 1, and also one series as in exported rules. Removed components and checks have
- * no series.
+ * no series. Compact metrics lack the votes and the zeros of checks, which are most of the series.
  */
 final class RatingMetrics implements MultiCollector {
   private static final String COMPONENT = "component";
   private static final String CHECK = "check";
+  private static final String RATING = "rating";
 
   private final Supplier<List<LiveCluster>> clusters;
+  private final boolean isCompact;
 
-  RatingMetrics(Supplier<List<LiveCluster>> clusters) {
+  RatingMetrics(Supplier<List<LiveCluster>> clusters, boolean isCompact) {
+    this.isCompact = isCompact;
     this.clusters = clusters;
   }
 
@@ -53,8 +56,12 @@ final class RatingMetrics implements MultiCollector {
         ratings(components, labels, component.rating());
         for (CheckStatus check : component.checks()) {
           Labels both = labels.add(CHECK, check.check().id());
-          ratings(checks, both, check.rating());
-          check.votes().ifPresent(counted -> votes(votes, both, counted));
+          if (isCompact) {
+            point(checks, both.add(RATING, check.rating().word()), 1);
+          } else {
+            ratings(checks, both, check.rating());
+            check.votes().ifPresent(counted -> votes(votes, both, counted));
+          }
         }
       }
     }
@@ -72,6 +79,7 @@ final class RatingMetrics implements MultiCollector {
             .map(LiveCluster::status)
             .toList();
     return Stream.of(RatingSeries.values())
+        .filter(series -> !isCompact || series != RatingSeries.VOTES)
         .map(
             series -> {
               GaugeSnapshot.Builder gauge = gauge(series.metric(), series.help());
@@ -92,7 +100,7 @@ final class RatingMetrics implements MultiCollector {
 
   private static void ratings(GaugeSnapshot.Builder gauge, Labels labels, Rating rating) {
     for (Rating state : Rating.values()) {
-      point(gauge, labels.add("rating", state.word()), state == rating ? 1 : 0);
+      point(gauge, labels.add(RATING, state.word()), state == rating ? 1 : 0);
     }
   }
 

@@ -64,7 +64,7 @@ class LiveClusterTest {
     HandClock clock = new HandClock();
     CountDownLatch asked = new CountDownLatch(1);
     CountDownLatch round = new CountDownLatch(1);
-    Metrics metrics = new Metrics(false);
+    Metrics metrics = new Metrics(false, false);
     try (RuleWatch rules = RuleWatch.builder(Path.of("../../rules/swarm-cluster.yaml")).start();
         LiveClusters all = new LiveClusters();
         LiveCluster live =

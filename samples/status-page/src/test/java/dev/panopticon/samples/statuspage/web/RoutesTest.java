@@ -33,7 +33,9 @@ class RoutesTest {
   private static List<String> served() {
     Javalin javalin =
         WebServer.create(
-            WebServerConfig.ofThisMachine(0), new ApiRoutes(List::of, false), new Metrics(false));
+            WebServerConfig.ofThisMachine(0),
+            new ApiRoutes(List::of, false),
+            new Metrics(false, false));
     return javalin.unsafe.internalRouter.allHttpHandlers().stream()
         .map(parsed -> parsed.endpoint)
         .filter(endpoint -> endpoint.method.isHttpMethod())
