@@ -27,6 +27,7 @@ needs:
   transient:
     - certmanager_certificate_ready_status
     - certmanager_certificate_expiration_timestamp_seconds
+    - certmanager_certificate_renewal_timestamp_seconds
     - certmanager_issuer_ready_status
     - certmanager_clusterissuer_ready_status
 jobs: ${cert_manager_job}

@@ -72,7 +72,7 @@ init:
 needs:
   exporter: elasticsearch_exporter, with --es.all if one exporter serves all nodes
   versions: 1.1 to 1.11; frozen nodes need 1.9 or "frozen" in their name, and disks of Elasticsearch before 8.5 need 1.4
-  transient: []
+  transient: [elasticsearch_version]    # an upgrade changes its label
 checks:
   up:
     fault: has no exporter that answers

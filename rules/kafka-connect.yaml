@@ -37,7 +37,7 @@ needs:
   exporter: jmx_exporter with Strimzi's rules
   versions: Kafka 2.5 to 4.3
   metrics: [kafka_connect_coordinator_last_heartbeat_seconds_ago]
-  transient: [kafka_connect_worker_connector_failed_task_count, kafka_connect_connector_status]
+  transient: [kafka_connect_worker_connector_failed_task_count, kafka_connect_worker_connector_total_task_count, kafka_connect_connector_status]
 jobs: ${kafka_connect_job}
 voters: kafka_connect_workers
 for: 2m                   # ours: longer than a restart of a worker takes

@@ -15,6 +15,7 @@ samples: |
   cnpg_backends_total{job="cnpg",instance="10.1.0.1:9187",pod="db-1",datname="",usename="streaming_replica",application_name="db-2",state="active"} 2
   cnpg_pg_settings_setting{job="cnpg",instance="10.1.0.1:9187",pod="db-1",name="max_connections"} 100
   cnpg_pg_settings_setting{job="cnpg",instance="10.1.0.1:9187",pod="db-1",name="hot_standby"} 1
+  cnpg_pg_settings_setting{job="cnpg",instance="10.1.0.1:9187",pod="db-1",name="default_transaction_read_only"} 0
   cnpg_pg_settings_setting{job="cnpg",instance="10.1.0.1:9187",pod="db-1",name="superuser_reserved_connections"} 3
   up{job="cnpg",instance="10.1.0.2:9187",pod="db-2"} 1
   cnpg_pg_replication_in_recovery{job="cnpg",instance="10.1.0.2:9187",pod="db-2"} 1
@@ -28,6 +29,7 @@ samples: |
   cnpg_backends_total{job="cnpg",instance="10.1.0.2:9187",pod="db-2",datname="app",usename="app",application_name="",state="idle"} 6
   cnpg_pg_settings_setting{job="cnpg",instance="10.1.0.2:9187",pod="db-2",name="max_connections"} 100
   cnpg_pg_settings_setting{job="cnpg",instance="10.1.0.2:9187",pod="db-2",name="hot_standby"} 1
+  cnpg_pg_settings_setting{job="cnpg",instance="10.1.0.2:9187",pod="db-2",name="default_transaction_read_only"} 0
   cnpg_pg_settings_setting{job="cnpg",instance="10.1.0.2:9187",pod="db-2",name="superuser_reserved_connections"} 3
   up{job="cnpg",instance="10.1.0.3:9187",pod="db-3"} 1
   cnpg_pg_replication_in_recovery{job="cnpg",instance="10.1.0.3:9187",pod="db-3"} 1
@@ -41,6 +43,7 @@ samples: |
   cnpg_backends_total{job="cnpg",instance="10.1.0.3:9187",pod="db-3",datname="app",usename="app",application_name="",state="idle"} 6
   cnpg_pg_settings_setting{job="cnpg",instance="10.1.0.3:9187",pod="db-3",name="max_connections"} 100
   cnpg_pg_settings_setting{job="cnpg",instance="10.1.0.3:9187",pod="db-3",name="hot_standby"} 1
+  cnpg_pg_settings_setting{job="cnpg",instance="10.1.0.3:9187",pod="db-3",name="default_transaction_read_only"} 0
   cnpg_pg_settings_setting{job="cnpg",instance="10.1.0.3:9187",pod="db-3",name="superuser_reserved_connections"} 3
   cnpg_pg_stat_archiver_last_failed_time{job="cnpg",instance="10.1.0.1:9187",pod="db-1"} -1
   cnpg_pg_stat_archiver_last_archived_time{job="cnpg",instance="10.1.0.1:9187",pod="db-1"} 1798000000
@@ -280,11 +283,11 @@ tests:
     expect: { cloudnative-pg/one-primary: unknown }
   outage, the primary is read-only:
     parameters: *usual
-    add: { 'cnpg_pg_settings_setting{job="cnpg",instance="10.1.0.1:9187",pod="db-1",name="default_transaction_read_only"}': 1 }
+    set: { 'cnpg_pg_settings_setting{pod="db-1",name="default_transaction_read_only"}': 1 }
     expect: { cluster: critical, cloudnative-pg/writable: critical }
   everyday event, a replica is read-only by its settings:
     parameters: *usual
-    add: { 'cnpg_pg_settings_setting{job="cnpg",instance="10.1.0.2:9187",pod="db-2",name="default_transaction_read_only"}': 1 }
+    set: { 'cnpg_pg_settings_setting{pod="db-2",name="default_transaction_read_only"}': 1 }
     expect: { cluster: healthy, cloudnative-pg/writable: healthy }
   no instance reports its role:
     parameters: *usual

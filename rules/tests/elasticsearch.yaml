@@ -248,6 +248,14 @@ tests:
       - { at: 10m, set: { elasticsearch_filesystem_data_available_bytes: 700000000000 }, expect: { elasticsearch/disk-before-8-5: healthy } }
       - { at: 11m59s, expect: { elasticsearch/disk-before-8-5: healthy } }
       - { at: 12m, expect: { elasticsearch/disk-before-8-5: critical } }
+  an upgrade of Elasticsearch 7 makes room on a large disk:
+    parameters: { elasticsearch_nodes: 1 }
+    samples: *large
+    add: { 'elasticsearch_version{job="elasticsearch",instance="x:9114",cluster="logs",version="7.17.9"}': 1, 'up{job="elasticsearch",instance="x:9114"}': 1 }
+    steps:
+      - { at: 1m, expect: { elasticsearch/disk-before-8-5: critical } }
+      - { at: 10m, remove: elasticsearch_version }    # the check does not select the new version
+      - { at: 20m, expect: { elasticsearch/disk-before-8-5: healthy } }
   outage, the majority of the master-eligible nodes is gone, and the exporter gets no answer on the cluster's health:
     parameters: *usual
     remove: [elasticsearch_cluster_health_status, elasticsearch_cluster_health_number_of_nodes, elasticsearch_cluster_health_unassigned_shards]

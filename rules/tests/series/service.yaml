@@ -65,6 +65,17 @@ tests:
     parameters: *usual
     series: { up: 1x153 0 1 0 1 0 1 1, process_start_time_seconds: 0x153 stale 4640 stale 4700 stale 4760 4760 }
     expect: { service/restarts: critical }
+  a crash loop is repaired, and only the count of its restarts remains:
+    parameters: *usual
+    series:
+      up: 1x130 0 1 0 1 0 1 0 1 1x30
+      process_start_time_seconds: 0x130 stale 3950 stale 4010 stale 4070 stale 4130 4130x30
+    steps:
+      - { at: 68m, expect: { service/restarts: critical } }
+      - { at: 68m30s, expect: { service/restarts: critical } }
+      - { at: 69m, expect: { service/restarts: critical } }
+      - { at: 73m }
+      - { at: 75m, expect: { service/restarts: warning } }
   one instance restarts three times:
     parameters: *usual
     series:

@@ -3,6 +3,7 @@ package dev.panopticon.core.watch;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.Signs;
+import dev.panopticon.core.internal.promql.PromqlExpression.Range;
 import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
@@ -126,8 +127,18 @@ record LostSamples(CheckStatus raw, CheckSamples samples) {
     boolean isTooMild =
         samples.isRefilling(origin)
             && raw.check().requests().isEmpty()
+            && !measuresGaps(samples.facts(origin.query()))
             && (now.provesFault() || mayBeDiluted(now, origin));
     return instance.equals(origin.instance()) && isComputed && (scrape == Scrape.DOWN || isTooMild);
+  }
+
+  /** A failed scrape leaves no gap in a range of {@code up}. It is what such a query counts. */
+  private static boolean measuresGaps(QueryFacts query) {
+    return query.reads("up")
+        && query.tree().stream()
+            .flatMap(whole -> whole.all().stream())
+            .filter(Range.class::isInstance)
+            .anyMatch(range -> range.selectors().stream().allMatch(one -> one.isOf("up")));
   }
 
   /** Only a short rate is worth waiting for, because a repair often needs a restart. */

@@ -108,17 +108,20 @@ record RunningSite(RuleTest test, Cluster cluster, Snapshot last) {
   /** Returns a function from the time since the last step to the answers at that time. */
   Function<Duration, Snapshot> with(Loss loss) {
     if (!test.hasSeries()) {
-      return passed -> repeated(passed.compareTo(loss.length()) <= 0 ? loss : Loss.NONE, passed);
+      return passed ->
+          repeated(last, passed.compareTo(loss.length()) <= 0 ? loss : Loss.NONE, passed);
     }
     TestSeries series = continued(loss);
     Collection<Query> queries = cluster.queries();
     return passed -> series.fetch(queries, last.at().plus(passed));
   }
 
-  private Snapshot repeated(Loss loss, Duration passed) {
+  /** Returns some answers with a loss, as if they were given some time after the last step. */
+  Snapshot repeated(Snapshot given, Loss loss, Duration passed) {
     Map<Query, Answer> answers = new LinkedHashMap<>();
     Instant at = last.at().plus(passed);
-    last.answers()
+    given
+        .answers()
         .forEach(
             (query, answer) ->
                 answers.put(
@@ -129,7 +132,7 @@ record RunningSite(RuleTest test, Cluster cluster, Snapshot last) {
                             all.filter(one -> isUp(one.labels()) || !isLost(one, loss))
                                 .map(one -> isLost(one, loss) ? Sample.of(one.labels(), 0) : one)
                                 .map(one -> query.isTimed() ? one.at(at) : one))));
-    return new Snapshot(at, answers, last.remarks(), last.replicas());
+    return new Snapshot(at, answers, given.remarks(), given.replicas());
   }
 
   private static boolean isLost(Sample sample, Loss loss) {
