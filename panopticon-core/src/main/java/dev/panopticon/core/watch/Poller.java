@@ -73,12 +73,21 @@ final class Poller {
   private void read(List<WatchSource.Request> requests, CompletableFuture<List<Reading>> result) {
     try {
       isAnswered = false;
-      List<Reading> readings = source.read(requests);
+      List<Reading> readings = sourceFor(requests).read(requests);
       isAnswered = readings.stream().anyMatch(Reading::isAnswered);
       result.complete(readings);
     } catch (Throwable thrown) {
       result.completeExceptionally(thrown);
     }
+  }
+
+  /** The last third of the timeout is left for an attempt that is still running. */
+  private WatchSource sourceFor(List<WatchSource.Request> requests) {
+    if (requests.stream().filter(WatchSource.Request::isFirst).count() < 2) {
+      return source;
+    }
+    long endNanos = clock.nanos() + timeout.toNanos() / 3 * 2;
+    return source.forFirstRound(() -> endNanos - clock.nanos() > 0);
   }
 
   /** Ends the round of the clusters that made the requests, in the same order. */

@@ -38,7 +38,8 @@ import java.util.function.Function;
  * <p><b>Merged queries.</b> Up to 100 clusters are polled together if they have the same interval
  * and the same source object, and that source {@linkplain
  * dev.panopticon.core.sample.SampleSource#mergesQueries() can combine their queries}. Each of them
- * that discovers components has a further thread while it does so.
+ * that discovers components has a further thread while it does so. Their first poll costs more than
+ * later ones, so those that lack answers are fetched again for as long as that gains some.
  */
 public final class WatchPool implements AutoCloseable {
   private static final WatchClock CLOCK = WatchClock.OfTheMachine.INSTANCE;

@@ -9,6 +9,7 @@ import dev.panopticon.core.sample.Snapshot;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -16,6 +17,11 @@ import java.util.stream.IntStream;
 sealed interface WatchSource {
   /** Returns one reading for each request, in the same order. May block and throw. */
   List<Reading> read(List<Request> requests);
+
+  /** Returns this source for the first round of several clusters; see {@link FirstFetches}. */
+  default WatchSource forFirstRound(BooleanSupplier hasTime) {
+    return this;
+  }
 
   /** Returns an object that is the same for all watches that should be read in one call. */
   Object batchKey();
@@ -26,8 +32,10 @@ sealed interface WatchSource {
    * @param rules the current rules
    * @param previous the cluster of the last round, with the components that were discovered
    * @param maintenance the maintenance windows of nodes
+   * @param isFirst whether the watch has had no round yet
    */
-  record Request(Cluster rules, Cluster previous, List<NodeMaintenance> maintenance) {}
+  record Request(
+      Cluster rules, Cluster previous, List<NodeMaintenance> maintenance, boolean isFirst) {}
 
   /** Discovers the members of families, and then fetches the samples. */
   record Samples(SampleSource source) implements WatchSource {
@@ -43,6 +51,11 @@ sealed interface WatchSource {
           .mapToObj(
               i -> Reading.of(clusters.get(i), snapshots.get(i), requests.get(i).maintenance()))
           .toList();
+    }
+
+    @Override
+    public WatchSource forFirstRound(BooleanSupplier hasTime) {
+      return new Samples(new FirstFetches(source, hasTime));
     }
 
     private List<Snapshot> fetch(List<? extends Collection<Query>> queries) {

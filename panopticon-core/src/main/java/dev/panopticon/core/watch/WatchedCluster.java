@@ -91,7 +91,7 @@ final class WatchedCluster {
   WatchSource.Request prepare() {
     refreshRules();
     refreshMaintenance();
-    return new WatchSource.Request(rules, rated, maintenance);
+    return new WatchSource.Request(rules, rated, maintenance, results.lastRound().isEmpty());
   }
 
   /**
