@@ -24,8 +24,12 @@ public record About(String title, String description, String runbook, Map<String
   public About {
     Objects.requireNonNull(title, "title");
     Objects.requireNonNull(description, "description");
-    Objects.requireNonNull(runbook, "runbook");
-    links = Collections.unmodifiableMap(new LinkedHashMap<>(links));
+    // All clusters of a fleet have the same runbooks.
+    runbook = Objects.requireNonNull(runbook, "runbook").intern();
+    links =
+        links.isEmpty()
+            ? Collections.emptyMap()
+            : Collections.unmodifiableMap(new LinkedHashMap<>(links));
   }
 
   /** Returns an instance with an empty title, description and runbook, and no links. */

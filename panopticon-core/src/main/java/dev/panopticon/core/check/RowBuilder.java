@@ -201,7 +201,7 @@ final class RowBuilder {
 
   /** Writes each row into the same reused object, and then calls {@code rate}. */
   void forEachRow(Row row, Runnable rate) {
-    row.absent(absentColumns);
+    row.absent(Set.of(absentColumns.toArray(Integer[]::new))); // each vote keeps it
     row.folds(hasRowPerSample ? List.of() : columns.stream().map(Column::fold).toList());
     if (paired != null) {
       paired.rows().forEach(samples -> ratePaired(samples, row, rate));

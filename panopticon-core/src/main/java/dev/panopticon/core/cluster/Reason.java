@@ -24,7 +24,8 @@ public record Reason(String id, Query query, Set<String> checks, String fault, S
     Objects.requireNonNull(id, "id");
     Objects.requireNonNull(query, "query");
     checks = Set.copyOf(checks);
-    Objects.requireNonNull(fault, "fault");
-    Objects.requireNonNull(runbook, "runbook");
+    // All clusters of a fleet have the same texts.
+    fault = Objects.requireNonNull(fault, "fault").intern();
+    runbook = Objects.requireNonNull(runbook, "runbook").intern();
   }
 }

@@ -73,7 +73,9 @@ record QueryTemplate(String text, List<List<Integer>> variables, boolean isTimed
         variables.equals(shape.variables()) ? shape : of(query, matchers, variables);
     return new Analysis(
         templates.computeIfAbsent(template, first -> first),
-        variables.stream().map(indexes -> pick(matchers, indexes).get(0).value()).toList());
+        variables.stream()
+            .map(indexes -> pick(matchers, indexes).get(0).value().intern())
+            .toList());
   }
 
   static Optional<ParsedQuery> parse(String query) {

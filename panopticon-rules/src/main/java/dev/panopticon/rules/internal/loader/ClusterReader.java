@@ -140,7 +140,7 @@ final class ClusterReader {
     }
     return Optional.of(
         new LoadedCluster(
-            completion.complete(cluster, rated, rules),
+            completion.complete(cluster, rated, rules.forDiscovery()),
             source.root(),
             parameters.ofClusterFile(),
             components,

@@ -43,6 +43,18 @@ public record FamilyRules(
         .map(WorkloadTemplate::loaded);
   }
 
+  /** Returns what discovery needs of these rules. Each cluster of a fleet keeps its own copy. */
+  FamilyRules forDiscovery() {
+    return new FamilyRules(
+        families,
+        written,
+        disabled,
+        reader,
+        unratedWithin,
+        workloads.map(WorkloadRules::withOnlyKeysOfTemplates),
+        ownWorkload);
+  }
+
   /** Returns these rules as if the components of the workloads were written. */
   public FamilyRules with(Map<String, LoadedComponent> components) {
     return new FamilyRules(

@@ -89,9 +89,9 @@ public record LoadedCluster(
       where = List.copyOf(where);
     }
 
-    /** Takes a finished text. */
+    /** Takes a finished text, which is the same in all clusters of a fleet. */
     public WrittenQuery(String text, List<LabelMatcher> where) {
-      this(() -> text, where);
+      this(text.intern()::toString, where);
     }
 
     /** Returns its text, with the values of its parameters. */

@@ -9,8 +9,6 @@ import dev.panopticon.rules.internal.loader.source.ClusterSource.ComponentSource
 import dev.panopticon.rules.internal.loader.source.SizeBudget;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.problem.Problems;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,8 +88,15 @@ public record MemberReader(
    */
   LoadedComponent check(
       String id, List<LoadedComponent> families, Dependencies dependencies, Problems problems) {
-    LoadedComponent best =
-        Collections.min(families, Comparator.comparingInt(family -> errors(family, id)));
+    LoadedComponent best = families.get(0);
+    int fewest = families.size() == 1 ? 0 : errors(best, id);
+    for (int i = 1; i < families.size() && fewest > 0; i++) {
+      int errors = errors(families.get(i), id);
+      if (errors < fewest) {
+        best = families.get(i);
+        fewest = errors;
+      }
+    }
     return read(best, id, id, dependencies, new HashMap<>(), problems);
   }
 

@@ -140,6 +140,16 @@ public record WorkloadRules(
             templates, questions, tests, clients, named, ratedKinds(components.values())));
   }
 
+  WorkloadRules withOnlyKeysOfTemplates() {
+    return new WorkloadRules(
+        templates.stream().map(WorkloadTemplate::withOnlyKeys).toList(),
+        questions,
+        tests,
+        clients,
+        named,
+        ratedKinds);
+  }
+
   private static Optional<DockerQuestions> docker(
       List<LoadedComponent> templates, List<LabelMatcher> where, Context context) {
     Optional<LoadedComponent> template =

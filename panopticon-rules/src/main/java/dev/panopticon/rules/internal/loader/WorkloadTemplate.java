@@ -2,6 +2,7 @@ package dev.panopticon.rules.internal.loader;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Meaning;
+import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.evidence.Workload;
@@ -37,12 +38,14 @@ import java.util.stream.Stream;
  * A component with {@code each: workload}. It rates the workloads whose pods have the metrics that
  * it reads.
  *
- * @param loaded the component as it is written, with its {@link WorkloadStandIns}
+ * @param loaded the component as it is written, with its {@link WorkloadStandIns}. Once the cluster
+ *     is loaded, it has no checks
  * @param systems the series by which its packs are found. A workload must have all of them
  * @param counters the counters of its requests
  * @param route its counter with its label for routes, if another template has the same counter
  * @param namespaces those that its {@code where} lists; empty for all
  * @param subjects what its checks read, by their ids
+ * @param hasScrapeCheck whether one of its checks rates scrapes
  */
 public record WorkloadTemplate(
     LoadedComponent loaded,
@@ -51,7 +54,8 @@ public record WorkloadTemplate(
     List<Sign> counters,
     Optional<Sign> route,
     List<String> namespaces,
-    Map<String, Subject> subjects) {
+    Map<String, Subject> subjects,
+    boolean hasScrapeCheck) {
 
   /**
    * The kind of series that a check of a template reads. A workload gets only the checks for what
@@ -113,7 +117,8 @@ public record WorkloadTemplate(
               counters.get(i),
               route,
               namespaces,
-              subjects));
+              subjects,
+              one.component().checks().stream().anyMatch(Signs::isScrape)));
     }
     return templates;
   }
@@ -292,8 +297,21 @@ public record WorkloadTemplate(
     return kind == Kind.SERVICE
         && !systems.isEmpty()
         && (loaded.source().map().has(BackendChecks.BACKENDS)
-            || (counters.isEmpty()
-                && loaded.component().checks().stream().anyMatch(Signs::isScrape)));
+            || (counters.isEmpty() && hasScrapeCheck));
+  }
+
+  /** Returns a copy without the checks and reasons, which each member reads again from the keys. */
+  WorkloadTemplate withOnlyKeys() {
+    Component empty = Component.builder(id()).about(loaded.component().about()).build();
+    return new WorkloadTemplate(
+        new LoadedComponent(empty, loaded.source(), loaded.parameters(), List.of()),
+        kind,
+        systems,
+        counters,
+        route,
+        namespaces,
+        subjects,
+        hasScrapeCheck);
   }
 
   Stream<Sign> signs() {

@@ -1,7 +1,6 @@
 package dev.panopticon.rules.internal.yaml;
 
 import dev.panopticon.rules.problem.Place;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -125,10 +124,7 @@ public sealed interface Node {
   record Mapping(Map<String, Entry> entries, Place place) implements Node, Iterable<Entry> {
     /** Copies the entries and keeps their order. */
     public Mapping {
-      entries =
-          entries instanceof ChangedEntries
-              ? entries
-              : Collections.unmodifiableMap(new LinkedHashMap<>(entries));
+      entries = entries instanceof ChangedEntries ? entries : FewEntries.copyOf(entries);
     }
 
     /**
