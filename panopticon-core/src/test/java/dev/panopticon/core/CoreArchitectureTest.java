@@ -28,10 +28,10 @@ class CoreArchitectureTest {
       """
       lazy
       purpose
-      text
+      text lazy
       promql lazy text
       engine lazy text promql
-      sample text promql engine purpose
+      sample lazy text promql engine purpose
       rating text promql
       machine text sample
       pairing text promql sample

@@ -68,7 +68,7 @@ public record Position(
 
   /** Returns whether the component has checks of the proxy or probe with this id. */
   public boolean isBehind(String proxy) {
-    return proxies.stream().anyMatch(one -> one.id().equals(proxy));
+    return !proxies.isEmpty() && proxies.stream().anyMatch(one -> one.id().equals(proxy));
   }
 
   /** Returns whether it is a probe or a proxy, except a web server that is itself behind one. */

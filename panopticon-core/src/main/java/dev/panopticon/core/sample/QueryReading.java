@@ -1,6 +1,7 @@
 package dev.panopticon.core.sample;
 
 import dev.panopticon.core.internal.engine.CompiledQuery;
+import dev.panopticon.core.internal.lazy.RecentCache;
 import dev.panopticon.core.internal.promql.PromqlException;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.QueryFacts;
@@ -15,23 +16,25 @@ import org.jspecify.annotations.Nullable;
  * @param problem why a selector cannot be read, or the empty string
  */
 record QueryReading(List<Selector> selectors, @Nullable CompiledQuery computation, String problem) {
+  private static final RecentCache<QueryReading> RECENT = new RecentCache<>(200_000);
 
   /** Reads a query. An excuse for targets that are down is left out, so that none is excused. */
   static QueryReading of(Query query) {
     QueryFacts facts = QueryFacts.of(query.text()).withoutExcuseOfDown();
-    return facts.derived(QueryReading.class, () -> read(facts));
+    return RECENT.get(facts.text(), any -> read(facts));
   }
 
   private static QueryReading read(QueryFacts facts) {
+    if (facts
+        .parsed()
+        .filter(one -> !(one.root() instanceof PromqlExpression.Selector))
+        .isPresent()) {
+      return computed(facts);
+    }
     try {
       return new QueryReading(List.of(Selector.parse(facts.text())), null, "");
     } catch (IllegalArgumentException notPlain) {
-      boolean isComputed =
-          facts
-              .parsed()
-              .filter(one -> !(one.root() instanceof PromqlExpression.Selector))
-              .isPresent();
-      return isComputed ? computed(facts) : refused(notPlain);
+      return refused(notPlain);
     }
   }
 

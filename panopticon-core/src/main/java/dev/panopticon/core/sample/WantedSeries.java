@@ -1,5 +1,6 @@
 package dev.panopticon.core.sample;
 
+import dev.panopticon.core.internal.promql.QueryFacts;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -35,9 +36,10 @@ final class WantedSeries {
     WantedSeries wanted = new WantedSeries(false);
     wanted.add(Selector.parse("up"));
     for (Query query : queries) {
-      QueryReading reading = QueryReading.of(query);
-      if (!reading.readsOtherTimes()) {
-        reading.selectors().forEach(wanted::add);
+      QueryFacts facts = QueryFacts.of(query.text()).withoutExcuseOfDown();
+      // One scrape cannot answer a query with a range, so that need not even be compiled.
+      if (facts.longest().isZero() && !wanted.hasAllSeriesOf(facts)) {
+        QueryReading.of(query).selectors().forEach(wanted::add);
       }
     }
     return wanted;
@@ -48,13 +50,24 @@ final class WantedSeries {
     return needsTypes;
   }
 
+  private boolean hasAllSeriesOf(QueryFacts query) {
+    return !query.metrics().isEmpty()
+        && !query.text().contains(TYPE)
+        && query.metrics().stream()
+            .allMatch(name -> byMetric.getOrDefault(name, List.of()).size() > MAX_SELECTORS);
+  }
+
   private void add(Selector selector) {
     needsTypes |= selector.dependsOn(TYPE);
-    selector
-        .metric()
-        .map(metric -> byMetric.computeIfAbsent(metric, none -> new ArrayList<>()))
-        .orElse(others)
-        .add(selector);
+    if (selector.metric().isEmpty()) {
+      others.add(selector);
+      return;
+    }
+    List<Selector> own =
+        byMetric.computeIfAbsent(selector.metric().get(), none -> new ArrayList<>());
+    if (own.size() <= MAX_SELECTORS) {
+      own.add(selector);
+    }
   }
 
   /** Returns whether a series of this metric may be wanted. */

@@ -1,5 +1,6 @@
 package dev.panopticon.core.internal.engine;
 
+import dev.panopticon.core.internal.lazy.RecentCache;
 import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlException;
 import dev.panopticon.core.internal.promql.PromqlExpression;
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A PromQL query that is ready to be evaluated. Immutable. */
 public final class CompiledQuery {
+  private static final RecentCache<CompiledQuery> RECENT = new RecentCache<>(200_000);
+
   private final Node.Vector root;
 
   /** Null if the query is refused whatever the series are. */
@@ -30,18 +33,16 @@ public final class CompiledQuery {
     this.root = root;
   }
 
-  /**
-   * Compiles a query, once for as long as its text is in use. If that is impossible, each
-   * evaluation returns the reason.
-   */
+  /** Compiles a query. If that is impossible, each evaluation returns the reason. */
   public static CompiledQuery of(String text) {
     QueryFacts facts = QueryFacts.of(text);
-    return facts.derived(CompiledQuery.class, () -> compile(facts.text()));
+    return RECENT.get(facts.text(), any -> compile(facts));
   }
 
-  private static CompiledQuery compile(String text) {
+  private static CompiledQuery compile(QueryFacts query) {
     try {
-      PromqlExpression tree = ParsedQuery.parse(text).root();
+      PromqlExpression tree =
+          query.parsed().orElseGet(() -> ParsedQuery.parse(query.text())).root();
       return new CompiledQuery(asVector(Compiler.compile(tree)), tree);
     } catch (PromqlException invalid) {
       return refusing(

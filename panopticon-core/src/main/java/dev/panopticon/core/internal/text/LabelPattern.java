@@ -1,5 +1,6 @@
 package dev.panopticon.core.internal.text;
 
+import dev.panopticon.core.internal.lazy.RecentCache;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -25,6 +26,11 @@ public final class LabelPattern {
   private static final Pattern REFERENCE = Pattern.compile("\\$(?:\\$|(\\w+)|\\{(\\w+)})");
 
   private static final Pattern GROUP_NUMBER = Pattern.compile("0|[1-9]\\d{0,7}");
+
+  // The queries of a site repeat a few patterns, such as that of the ignored routes.
+  private static final RecentCache<LabelPattern> PLAIN = new RecentCache<>(20_000);
+  private static final RecentCache<LabelPattern> DOT_ALL = new RecentCache<>(20_000);
+  private static final RecentCache<LabelPattern> WITH_GROUPS = new RecentCache<>(20_000);
 
   private final String text;
   private final Pattern pattern;
@@ -52,17 +58,19 @@ public final class LabelPattern {
    *     same way
    */
   public static LabelPattern parse(String text) {
-    return compile(text, new Re2Translator(text, /* isCapturing= */ false));
+    return PLAIN.get(text, any -> compile(text, new Re2Translator(text, /* isCapturing= */ false)));
   }
 
   /** Like {@link #parse}, but a dot matches a line feed too, as in Prometheus 3. */
   public static LabelPattern parseDotAll(String text) {
-    return compile(text, new Re2Translator("(?s)" + text, /* isCapturing= */ false));
+    return DOT_ALL.get(
+        text, any -> compile(text, new Re2Translator("(?s)" + text, /* isCapturing= */ false)));
   }
 
   /** Like {@link #parseDotAll}, but keeps the groups that {@link #replace} refers to. */
   public static LabelPattern parseWithGroups(String text) {
-    return compile(text, new Re2Translator("(?s)" + text, /* isCapturing= */ true));
+    return WITH_GROUPS.get(
+        text, any -> compile(text, new Re2Translator("(?s)" + text, /* isCapturing= */ true)));
   }
 
   private static LabelPattern compile(String text, Re2Translator translator) {

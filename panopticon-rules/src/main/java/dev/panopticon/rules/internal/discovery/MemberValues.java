@@ -22,11 +22,8 @@ import dev.panopticon.rules.internal.loader.source.ExtendedFile;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +54,6 @@ final class MemberValues {
 
   private final Map<Query, Query> queries = new HashMap<>();
   private final Map<List<LabelMatcher>, List<LabelMatcher>> matchers = new HashMap<>();
-  private final IdentityHashMap<Node, Node> nodes = new IdentityHashMap<>();
 
   /** Takes the names that may be replaced. Those that need escapes stay as they are. */
   MemberValues(Collection<String> names) {
@@ -81,9 +77,6 @@ final class MemberValues {
   /** A member that was read with placeholders. */
   static final class Template {
     private final Member member;
-
-    /** The keys without a placeholder, which all members share. */
-    private final Set<Node> shared = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private Template(Member member) {
       this.member = member;
@@ -135,7 +128,7 @@ final class MemberValues {
     LoadedComponent loaded = template.member.loaded().orElseThrow();
     List<LoadedCheck> checks =
         loaded.checks().stream()
-            .map(one -> new LoadedCheck(check(one.check()), one.id(), keys(one.map(), template)))
+            .map(one -> new LoadedCheck(check(one.check()), one.id(), keys(one.map())))
             .toList();
     Map<String, WrittenQuery> written = new HashMap<>();
     template.member.written().forEach((query, before) -> written.put(text(query), written(before)));
@@ -143,16 +136,17 @@ final class MemberValues {
         Optional.of(
             new LoadedComponent(
                 component(loaded, checks),
-                source(loaded.source(), template),
+                source(loaded.source()),
                 loaded.parameters().mapTexts(this::text),
                 checks)),
         "",
         written);
   }
 
+  /** Many texts depend only on the namespace, so its members share them. */
   private String text(String template) {
     return template.contains(MARK)
-        ? texts.computeIfAbsent(template, key -> filled(key, values))
+        ? texts.computeIfAbsent(template, key -> filled(key, values).intern())
         : template;
   }
 
@@ -165,6 +159,19 @@ final class MemberValues {
       copied = at + MARK.length() + 1;
     }
     return text.append(template, copied, template.length()).toString();
+  }
+
+  private static Node filled(Node template, List<String> values) {
+    if (template instanceof Mapping map) {
+      return map.mapValues(value -> filled(value, values));
+    }
+    if (template instanceof Scalar scalar) {
+      return scalar.text().contains(MARK)
+          ? new Scalar(filled(scalar.text(), values), scalar.plain(), scalar.layout())
+          : scalar;
+    }
+    return new Node.Sequence(
+        template.items().stream().map(item -> filled(item, values)).toList(), template.place());
   }
 
   private List<String> texts(List<String> all) {
@@ -291,60 +298,22 @@ final class MemberValues {
         .build();
   }
 
-  private ComponentSource source(ComponentSource old, Template template) {
+  private ComponentSource source(ComponentSource old) {
     return new ComponentSource(
         text(old.id()),
-        keys(old.map(), template),
+        keys(old.map()),
         old.written(),
         old.place(),
         old.with(),
         old.bind(),
         old.bases().stream()
-            .map(
-                base -> new ExtendedFile(keys(base.keys(), template), base.checks(), base.passed()))
+            .map(base -> new ExtendedFile(keys(base.keys()), base.checks(), base.passed()))
             .toList(),
         old.ambiguous());
   }
 
-  private Mapping keys(Mapping keys, Template template) {
-    return (Mapping) node(keys, template);
-  }
-
-  private Node node(Node node, Template template) {
-    if (template.shared.contains(node)) {
-      return node;
-    }
-    Node filled = nodes.get(node);
-    if (filled == null) {
-      filled = copy(node, template);
-      nodes.put(node, filled);
-    }
-    return filled;
-  }
-
-  private Node copy(Node node, Template template) {
-    if (node instanceof Scalar scalar && scalar.text().contains(MARK)) {
-      return new Scalar(text(scalar.text()), scalar.plain(), scalar.layout());
-    }
-    if (node instanceof Node.Sequence list) {
-      List<Node> items = list.items().stream().map(one -> node(one, template)).toList();
-      if (!template.shared.containsAll(items)) {
-        return new Node.Sequence(items, list.place());
-      }
-    }
-    if (node instanceof Mapping map) {
-      List<Node.Entry> changed = new ArrayList<>();
-      for (Node.Entry entry : map) {
-        Node value = node(entry.value(), template);
-        if (!template.shared.contains(value)) {
-          changed.add(new Node.Entry(entry.key(), value));
-        }
-      }
-      if (!changed.isEmpty()) {
-        return map.replacing(changed);
-      }
-    }
-    template.shared.add(node);
-    return node;
+  /** The keys of a member are rarely read, and would take much of a large site's memory. */
+  private Mapping keys(Mapping template) {
+    return (Mapping) filled(template, values);
   }
 }

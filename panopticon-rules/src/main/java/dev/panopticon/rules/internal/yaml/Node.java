@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -126,16 +127,14 @@ public sealed interface Node {
     /** Copies the entries and keeps their order. */
     public Mapping {
       entries =
-          entries instanceof ChangedEntries
+          entries instanceof MappedEntries
               ? entries
               : Collections.unmodifiableMap(new LinkedHashMap<>(entries));
     }
 
-    /**
-     * Returns a copy with other values for some of its keys, which shares the remaining entries.
-     */
-    public Mapping replacing(List<Entry> changed) {
-      return new Mapping(new ChangedEntries(entries, changed), place);
+    /** Returns a view that applies a pure function to a value each time it is read. */
+    public Mapping mapValues(UnaryOperator<Node> change) {
+      return new Mapping(new MappedEntries(entries, change), place);
     }
 
     @Override
@@ -243,6 +242,9 @@ public sealed interface Node {
 
     /** Returns this map without a key. */
     public Mapping without(String key) {
+      if (!has(key)) {
+        return this;
+      }
       Map<String, Entry> fewer = new LinkedHashMap<>(entries);
       fewer.remove(key);
       return new Mapping(fewer, place);
