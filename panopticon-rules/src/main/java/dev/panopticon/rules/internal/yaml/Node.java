@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -124,14 +125,12 @@ public sealed interface Node {
   record Mapping(Map<String, Entry> entries, Place place) implements Node, Iterable<Entry> {
     /** Copies the entries and keeps their order. */
     public Mapping {
-      entries = entries instanceof ChangedEntries ? entries : FewEntries.copyOf(entries);
+      entries = entries instanceof MappedEntries ? entries : FewEntries.copyOf(entries);
     }
 
-    /**
-     * Returns a copy with other values for some of its keys, which shares the remaining entries.
-     */
-    public Mapping replacing(List<Entry> changed) {
-      return new Mapping(new ChangedEntries(entries, changed), place);
+    /** Returns a view that applies a pure function to a value each time it is read. */
+    public Mapping mapValues(UnaryOperator<Node> change) {
+      return new Mapping(new MappedEntries(entries, change), place);
     }
 
     @Override
@@ -239,6 +238,9 @@ public sealed interface Node {
 
     /** Returns this map without a key. */
     public Mapping without(String key) {
+      if (!has(key)) {
+        return this;
+      }
       Map<String, Entry> fewer = new LinkedHashMap<>(entries);
       fewer.remove(key);
       return new Mapping(fewer, place);
