@@ -44,7 +44,7 @@ final class FirstFetches implements SampleSource {
     hasAnswered |=
         best.stream().flatMap(FirstFetches::answers).anyMatch(Answer.Samples.class::isInstance);
     boolean isGaining = hasAnswered;
-    while (isGaining && hasTime.getAsBoolean() && !Thread.currentThread().isInterrupted()) {
+    while (isGaining && hasTime.getAsBoolean()) {
       isGaining = fetchIncomplete(queriesOfEachCluster, best);
     }
     return best;

@@ -1,5 +1,6 @@
 package dev.panopticon.core.watch;
 
+import static dev.panopticon.core.watch.Given.single;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.rating.Rating;

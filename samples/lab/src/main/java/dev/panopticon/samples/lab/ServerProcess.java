@@ -72,6 +72,13 @@ public final class ServerProcess implements AutoCloseable {
    */
   public static ServerProcess start(List<String> command, int port, String readyPath, Path log)
       throws IOException {
+    return start(command, port, readyPath, log, START);
+  }
+
+  /** Starts a program that may take this long until a path answers. */
+  public static ServerProcess start(
+      List<String> command, int port, String readyPath, Path log, Duration patience)
+      throws IOException {
     Process process =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     ServerProcess server = new ServerProcess(process, URI.create("http://127.0.0.1:" + port));
@@ -79,7 +86,7 @@ public final class ServerProcess implements AutoCloseable {
     HttpClient client = HttpClient.newHttpClient();
     boolean isOver =
         Await.until(
-            START,
+            patience,
             () -> {
               try {
                 return client.send(ready, HttpResponse.BodyHandlers.discarding()).statusCode()
@@ -120,6 +127,11 @@ public final class ServerProcess implements AutoCloseable {
   /** Returns its address. */
   public URI uri() {
     return uri;
+  }
+
+  /** Returns the id of its process. */
+  public long pid() {
+    return process.pid();
   }
 
   /** Returns the processor time that it has taken since it started. */

@@ -64,7 +64,7 @@ public final class InitCost {
     }
   }
 
-  private static ServerProcess start(Path folder) throws IOException, InterruptedException {
+  static ServerProcess start(Path folder) throws IOException, InterruptedException {
     int port = ServerProcess.freePort();
     List<String> command =
         List.of(
@@ -88,7 +88,7 @@ public final class InitCost {
     post(server.resolve("/internal/force_flush"), "");
   }
 
-  private static void post(URI uri, String body) throws IOException, InterruptedException {
+  static void post(URI uri, String body) throws IOException, InterruptedException {
     HttpRequest request = HttpRequest.newBuilder(uri).POST(BodyPublishers.ofString(body)).build();
     HttpResponse<String> response =
         HttpClient.newHttpClient().send(request, BodyHandlers.ofString());

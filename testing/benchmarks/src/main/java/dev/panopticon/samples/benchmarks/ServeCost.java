@@ -23,9 +23,9 @@ final class ServeCost {
   /** Five minutes, so that the longer windows and the details of workloads are read once. */
   private static final int STEADY_POLLS = 20;
 
-  private static final Pattern POLLS =
+  static final Pattern POLLS =
       Pattern.compile("(?m)^panopticon_round_duration_seconds_count\\S* (\\d+)");
-  private static final Pattern HEALTHY =
+  static final Pattern HEALTHY =
       Pattern.compile("(?m)^panopticon_cluster_rating\\S*\"healthy\"\\S* (\\d)");
 
   private ServeCost() {}
@@ -56,7 +56,7 @@ final class ServeCost {
     }
   }
 
-  private static void init(Path folder) throws IOException, InterruptedException {
+  static void init(Path folder) throws IOException, InterruptedException {
     Process init =
         new ProcessBuilder(
                 ColdStart.JAVA,
