@@ -27,7 +27,10 @@ public final class FleetCost {
 
   private FleetCost() {}
 
-  /** Takes the number of clusters, the heap in MiB, and any further options of {@code serve}. */
+  /**
+   * Prints a table, and what the page has logged of one cluster. Takes the number of clusters, the
+   * heap in MiB, and any further options of {@code serve}.
+   */
   public static void main(String[] args) throws IOException, InterruptedException {
     if (args.length < 2) {
       throw new IllegalArgumentException("give the number of clusters and the heap in MiB");
@@ -64,6 +67,9 @@ public final class FleetCost {
         report(results, page);
       }
       out.print(results.text());
+      Files.readAllLines(folder.resolve("page.log")).stream()
+          .filter(line -> line.contains(" - site-0: "))
+          .forEach(out::println);
     }
   }
 
