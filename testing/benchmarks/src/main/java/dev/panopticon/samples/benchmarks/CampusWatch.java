@@ -19,10 +19,12 @@ import java.util.stream.Stream;
 
 /**
  * Takes one step on the recorded campus for each line of input, and prints its result in one line.
- * The first step writes the rules as {@code init} does, and each further one is a poll.
+ * The first step writes the rules as {@code init} does, and each further one is a poll. After
+ * {@link #RESTART}, that poll is the first of a new watch.
  */
 public final class CampusWatch {
   static final Instant CALM = Instant.parse("2026-12-31T14:03:00Z");
+  static final char RESTART = 'r';
 
   private CampusWatch() {}
 
@@ -47,11 +49,15 @@ public final class CampusWatch {
       Files.writeString(file.get(), rules);
     }
     out.println(rules.lines().toList());
-    try (SimulatedWatch watch = new SimulatedWatch(load(rules), server, CALM)) {
-      while (System.in.read() >= 0) {
-        out.println(watch.round(1).explain().lines().toList());
+    Cluster cluster = load(rules);
+    int input;
+    do {
+      try (SimulatedWatch watch = new SimulatedWatch(cluster, server, CALM)) {
+        for (input = System.in.read(); input >= 0 && input != RESTART; input = System.in.read()) {
+          out.println(watch.round(1).explain().lines().toList());
+        }
       }
-    }
+    } while (input == RESTART);
   }
 
   private static String init(URI server) throws IOException, DraftException {

@@ -67,6 +67,11 @@ final class CheckoutJvm implements AutoCloseable {
     return String.join(File.pathSeparator, entries);
   }
 
+  /** Sends a character with the next step. */
+  void send(char command) throws IOException {
+    process.getOutputStream().write(command);
+  }
+
   /** Sends an empty line, and returns the line that the program prints. */
   String step() throws IOException {
     process.getOutputStream().write('\n');

@@ -104,8 +104,8 @@ final class ClusterRows {
 
   static void loading(Results results, JmhResults measured) {
     results.section("Loading rules");
-    for (String components : sizes(measured, "load")) {
-      Figure loaded = measured.of("load " + components);
+    for (String components : sizes(measured, "loadWithWarnings")) {
+      Figure loaded = measured.of("loadWithWarnings " + components);
       results.row(
           components + " components with 10 checks each",
           "%s ms (± %s %%), %s µs for a check"
@@ -114,12 +114,12 @@ final class ClusterRows {
                   number(100 * loaded.spread()),
                   number(loaded.median() * 100 / Integer.parseInt(components))));
     }
-    if (measured.figures().containsKey("load 1000")) {
-      double large = measured.of("load 1000").median();
+    if (measured.figures().containsKey("loadWithWarnings 1000")) {
+      double large = measured.of("loadWithWarnings 1000").median();
       results.atMost("1000 components", large, 2_000, " ms");
       results.atMost(
           "a check of 1000 components compared with one of 100",
-          large / 10 / measured.of("load 100").median(),
+          large / 10 / measured.of("loadWithWarnings 100").median(),
           1.5,
           " x");
     }

@@ -5,6 +5,7 @@ import dev.panopticon.rules.RuleFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -43,10 +44,15 @@ public class LoadingBenchmark {
     GeneratedRules.components(components).write(folder);
   }
 
-  /** Returns the loaded cluster. */
-  @Benchmark
-  public Cluster load() {
+  /** Returns the loaded cluster, whose warnings may still be looked for in the background. */
+  Cluster load() {
     return RuleFiles.load(folder.resolve("cluster.yaml"));
+  }
+
+  /** Returns the loaded cluster after its warnings were found. */
+  @Benchmark
+  public Cluster loadWithWarnings() {
+    return RuleFiles.load(folder.resolve("cluster.yaml").toString(), Map.of(), warning -> {});
   }
 
   /** Removes the files. */

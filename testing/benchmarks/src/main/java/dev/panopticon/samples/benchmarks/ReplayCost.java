@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** Compares the processor time of replays and polls with that of an earlier jar of the command. */
@@ -21,6 +23,10 @@ public final class ReplayCost {
   /** An earlier jar may need many minutes for an empty week. */
   private static final Duration SHORT_GAP = Duration.ofHours(2);
 
+  /** The campus is healthy for this many polls after the first. */
+  private static final int CALM_POLLS = 9;
+
+  private static final int CALM_WATCHES = 10;
   private static final int WORKLOADS = 30;
   private static final Duration SITE_PERIOD = Duration.ofHours(3);
 
@@ -68,29 +74,37 @@ public final class ReplayCost {
   /**
    * Prints a table. Run it from the root of the repository, with Prometheus 3 on the path.
    *
-   * @param args the earlier {@code panopticon.jar}
+   * @param args the earlier {@code panopticon.jar}, and optionally {@code polls} to leave out the
+   *     replays
    */
   public static void main(String[] args) throws IOException, InterruptedException {
-    if (args.length != 1 || !Files.isRegularFile(Path.of(args[0]))) {
+    boolean isOnlyPolls = args.length == 2 && args[1].equals("polls");
+    if ((args.length != 1 && !isOnlyPolls) || !Files.isRegularFile(Path.of(args[0]))) {
       throw new IllegalArgumentException("give the panopticon.jar of an earlier commit");
     }
-    run(Path.of(args[0]), System.out);
+    run(Path.of(args[0]), isOnlyPolls, System.out);
   }
 
-  private static void run(Path earlier, PrintStream out) throws IOException, InterruptedException {
+  private static void run(Path earlier, boolean isOnlyPolls, PrintStream out)
+      throws IOException, InterruptedException {
     Results results = new Results();
     results.section("Replays, compared with an earlier commit");
     try (TempFolder folder = TempFolder.create();
         ServerProcess server = PollCost.serveCampus(folder.path())) {
       ReplayCost campus = new ReplayCost(folder.path(), server);
       campus.comparePolls(results, earlier);
-      campus.compareReplays(results, earlier);
+      if (!isOnlyPolls) {
+        campus.compareReplays(results, earlier);
+      }
     }
-    Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-    try (TempFolder folder = TempFolder.create();
-        ServerProcess server =
-            SiteHistory.onKubernetes(Instrumentation.SPRING, WORKLOADS).serve(folder.path(), now)) {
-      new ReplayCost(folder.path(), server).measureSite(results, now);
+    if (!isOnlyPolls) {
+      Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+      try (TempFolder folder = TempFolder.create();
+          ServerProcess server =
+              SiteHistory.onKubernetes(Instrumentation.SPRING, WORKLOADS)
+                  .serve(folder.path(), now)) {
+        new ReplayCost(folder.path(), server).measureSite(results, now);
+      }
     }
     out.print(results.text());
   }
@@ -102,20 +116,41 @@ public final class ReplayCost {
         List.of(server.uri().toString(), folder.resolve("cluster.yaml").toString());
     try (CheckoutJvm before = CheckoutJvm.ofJar(earlier, CampusWatch.class, arguments);
         CheckoutJvm now = CheckoutJvm.ofJar(ColdStart.JAR, CampusWatch.class, arguments)) {
-      for (CheckoutJvm build : List.of(before, now)) {
-        String unusedRules = build.step();
+      String unusedRules = before.step() + now.step();
+      List<CheckoutJvm> builds = List.of(before, now);
+      addPolls(results, "a poll of the campus", meanPolls(builds, 1, CostMeter.STEADY_ROUNDS));
+      List<Load> calm = meanPolls(builds, CALM_WATCHES, CALM_POLLS);
+      addPolls(results, "a calm poll", calm);
+      Cost old = calm.get(0).cost();
+      Cost current = calm.get(1).cost();
+      results.atMost(
+          "a calm poll, Prometheus compared", current.serverMillis() / old.serverMillis(), 1, " x");
+      results.atMost(
+          "a calm poll, Java compared", current.clientMillis() / old.clientMillis(), 1, " x");
+    }
+  }
+
+  /** Returns the mean of each build's polls, without the first one of each watch. */
+  private List<Load> meanPolls(List<CheckoutJvm> builds, int watches, int polls)
+      throws IOException, InterruptedException {
+    List<Load> means = new ArrayList<>(Collections.nCopies(builds.size(), Load.NONE));
+    for (int watch = 0; watch < watches; watch++) {
+      for (CheckoutJvm build : builds) {
+        build.send(CampusWatch.RESTART);
         String unusedFirstPoll = build.step();
       }
-      Load old = Load.NONE;
-      Load current = Load.NONE;
-      for (int i = 0; i < CostMeter.STEADY_ROUNDS; i++) {
-        old = old.plus(poll(before), 1.0 / CostMeter.STEADY_ROUNDS);
-        current = current.plus(poll(now), 1.0 / CostMeter.STEADY_ROUNDS);
+      for (int step = 0; step < polls * builds.size(); step++) {
+        int turn = step % builds.size();
+        means.set(turn, means.get(turn).plus(poll(builds.get(turn)), 1.0 / (watches * polls)));
       }
-      results.row("a poll of the campus, earlier", old.text());
-      results.row("a poll of the campus", current.text());
-      results.row("a poll, compared", number(current.millis() / old.millis()) + " x");
     }
+    return means;
+  }
+
+  private static void addPolls(Results results, String what, List<Load> means) {
+    results.row(what + ", earlier", means.get(0).text());
+    results.row(what, means.get(1).text());
+    results.row(what + ", compared", number(means.get(1).millis() / means.get(0).millis()) + " x");
   }
 
   private Load poll(CheckoutJvm build) throws IOException, InterruptedException {

@@ -22,7 +22,8 @@ enum Workload {
   CONDITIONS("rating 409,600 samples, processor time", 100),
   VOTES("a status of 2,000 nodes with all votes, processor time", 60),
   TOLERANCE("fault tolerance of 200 nodes, processor time", 30),
-  LOADING("loading 1,000 components, processor time", 14),
+  LOADING("loading 1,000 components, processor time of the caller", 14),
+  LINTED_LOADING("the same with its warnings, processor time", 14),
   LOCAL_FETCH("15 queries to a local server", 20),
   DELAYED_FETCH("15 queries that take 50 ms each", 20),
   JAR("status by java -jar", 20),
@@ -84,12 +85,17 @@ enum Workload {
         ClusterStatus status = nodes.cluster().evaluate(nodes.snapshot());
         yield processorTime(1, () -> FaultTolerance.of(status));
       }
-      case LOADING -> {
+      case LOADING, LINTED_LOADING -> {
         LoadingBenchmark benchmark = new LoadingBenchmark();
         benchmark.components = 1_000;
         benchmark.write();
         opened.add(benchmark::delete);
-        yield processorTime(1, benchmark::load);
+        Callable<Double> round =
+            processorTime(1, this == LOADING ? benchmark::load : benchmark::loadWithWarnings);
+        yield () -> {
+          System.gc(); // the caches of the previous round would otherwise still have its texts
+          return round.call();
+        };
       }
       case LOCAL_FETCH -> {
         SnapshotLatency server = new SnapshotLatency(Duration.ZERO);
