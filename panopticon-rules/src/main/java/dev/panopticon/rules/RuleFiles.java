@@ -36,8 +36,10 @@ import java.util.function.Function;
  * the application.
  *
  * <p>Loading logs the likely mistakes that can hide a fault, such as a limit in the wrong unit, to
- * the {@link System.Logger} with the name of this class. The first watch that rates the rules with
- * a Prometheus server adds those that only the server reveals, such as a misspelt metric.
+ * the {@link System.Logger} with the name of this class. It does not look for them if that logger
+ * shows no warnings, and with over 2,000 checks it does so in the background. The first watch that
+ * rates the rules with a Prometheus server adds those that only the server reveals, such as a
+ * misspelt metric.
  */
 public final class RuleFiles {
   private static final String SCHEMA = "panopticon.schema.json";

@@ -2,6 +2,7 @@ package dev.panopticon.rules;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.internal.lazy.Memoized;
 import dev.panopticon.core.internal.promql.LabelMatcher;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.sample.Answer;
@@ -31,9 +32,13 @@ import java.util.function.Supplier;
 final class RuleWarnings {
   private static final System.Logger LOG = System.getLogger(RuleFiles.class.getName());
   private static final Query PING = Query.of("vector(1)");
+  private static final String THREAD_NAME = "panopticon-rules-warnings";
+
+  /** The lint of more checks takes seconds, for which a host need not wait. */
+  private static final int MAX_AWAITED_CHECKS = 2_000;
 
   private final Cluster cluster;
-  private final List<Problem> ofFiles;
+  private final Supplier<List<Problem>> ofFiles = new Memoized<>(this::lint);
   private final Optional<FleetFile> fleet;
   private final List<LabelMatcher> site;
   private final AtomicBoolean hasAsked = new AtomicBoolean();
@@ -46,7 +51,6 @@ final class RuleWarnings {
   RuleWarnings(LoadedCluster loaded, Supplier<Optional<LoadedCluster>> reader) {
     this.parsed = new SoftReference<>(loaded);
     this.reader = reader;
-    this.ofFiles = Lint.hidingFaults(loaded, LocalDate.now(ZoneId.systemDefault()));
     this.fleet = loaded.fleet();
     this.site = loaded.root().has(JobScope.IGNORED) && fleet.isEmpty() ? loaded.where() : List.of();
     this.cluster =
@@ -74,7 +78,14 @@ final class RuleWarnings {
   }
 
   List<Problem> ofFiles() {
-    return ofFiles;
+    return ofFiles.get();
+  }
+
+  private List<Problem> lint() {
+    return Optional.ofNullable(parsed.get())
+        .or(reader)
+        .map(rules -> Lint.hidingFaults(rules, LocalDate.now(ZoneId.systemDefault())))
+        .orElse(List.of());
   }
 
   List<Problem> ofSource(ClusterStatus status, SampleSource source) {
@@ -88,8 +99,20 @@ final class RuleWarnings {
         .orElse(List.of());
   }
 
+  /** The lint takes about as long as the loading, so it runs only if its warnings are shown. */
   RuleWarnings logged() {
-    log("", ofFiles);
+    if (!LOG.isLoggable(Level.WARNING)) {
+      return this;
+    }
+    Runnable lint = () -> log("", ofFiles());
+    if (cluster.components().stream().mapToInt(one -> one.checks().size()).sum()
+        <= MAX_AWAITED_CHECKS) {
+      lint.run();
+    } else {
+      Thread thread = new Thread(lint, THREAD_NAME);
+      thread.setDaemon(false); // a short program must not end before its warnings are logged
+      thread.start();
+    }
     return this;
   }
 
@@ -107,7 +130,7 @@ final class RuleWarnings {
         && status.scenario().snapshot().answers().values().stream()
             .anyMatch(Answer.Samples.class::isInstance)
         && !hasAsked.getAndSet(true)) {
-      Thread thread = new Thread(() -> ask(status, source), "panopticon-rules-warnings");
+      Thread thread = new Thread(() -> ask(status, source), THREAD_NAME);
       thread.setDaemon(true);
       thread.start();
     }

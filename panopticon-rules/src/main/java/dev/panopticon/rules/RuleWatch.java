@@ -168,7 +168,7 @@ public final class RuleWatch implements AutoCloseable {
 
   /**
    * Returns the likely mistakes with which the rules in effect can be healthy during a fault, such
-   * as a limit in the wrong unit. Never blocks.
+   * as a limit in the wrong unit. If loading has not logged them, the first call looks for them.
    */
   public List<Problem> warnings() {
     return rules().ofFiles();

@@ -19,6 +19,7 @@ import dev.panopticon.rules.problem.Replacement;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -33,15 +34,7 @@ final class BandLint implements CheckLint {
 
   @Override
   public void inspect(LintedCheck check) {
-    inspectBands(
-        isOptionalInTemplate(check)
-            ? new LintedCheck(
-                check.cluster(),
-                check.owner(),
-                check.loaded(),
-                check.findings().muted(),
-                check.terms())
-            : check);
+    inspectBands(isOptionalInTemplate(check) ? check.muted() : check);
   }
 
   /**
@@ -66,7 +59,7 @@ final class BandLint implements CheckLint {
     }
     Optional<NumberLine> line = check.numberLine();
     if (line.isPresent()) {
-      String bands = " (%s)".formatted(line.get().bands());
+      Supplier<String> bands = () -> " (%s)".formatted(line.get().bands());
       if (!unreachable(check, line.get().outcomes(), bands)) {
         warning(check, line.get().outcomes(), bands);
         monotone(check, conditions.get(), line.get().bands());
@@ -101,9 +94,9 @@ final class BandLint implements CheckLint {
     ThresholdSample sample = new ThresholdSample(check);
     List<Outcome> outcomes = sample.outcomes();
     if (!outcomes.isEmpty()
-        && !unreachable(check, outcomes, "")
+        && !unreachable(check, outcomes, () -> "")
         && check.term(WARNING).isPresent()
-        && !warning(check, outcomes, "")) {
+        && !warning(check, outcomes, () -> "")) {
       sample
           .bands()
           .filter(bands -> improvesAgain(rated(bands)))
@@ -113,7 +106,8 @@ final class BandLint implements CheckLint {
   }
 
   /** Returns whether one of the ratings was found to be impossible. */
-  private static boolean unreachable(LintedCheck check, List<Outcome> outcomes, String bands) {
+  private static boolean unreachable(
+      LintedCheck check, List<Outcome> outcomes, Supplier<String> bands) {
     List<Outcome> usable = usable(outcomes);
     String message = "";
     if (usable.isEmpty()) {
@@ -127,7 +121,7 @@ final class BandLint implements CheckLint {
     }
     if (!message.isEmpty()) {
       String key = usable.isEmpty() ? VALID : HEALTHY;
-      check.report(Code.UNREACHABLE_BAND, check.place(key), message.formatted(bands));
+      check.report(Code.UNREACHABLE_BAND, check.place(key), message.formatted(bands.get()));
     }
     return !message.isEmpty();
   }
@@ -145,7 +139,8 @@ final class BandLint implements CheckLint {
   }
 
   /** Returns whether something was found. */
-  private static boolean warning(LintedCheck check, List<Outcome> outcomes, String bands) {
+  private static boolean warning(
+      LintedCheck check, List<Outcome> outcomes, Supplier<String> bands) {
     List<Outcome> usable = usable(outcomes);
     if (check.term(WARNING).isEmpty() || dependsOnSmallSize(check)) {
       return false;
@@ -156,7 +151,7 @@ final class BandLint implements CheckLint {
       check.report(
           Code.UNREACHABLE_BAND,
           place,
-          "no valid sample meets 'warning'%s; correct or remove it".formatted(bands));
+          "no valid sample meets 'warning'%s; correct or remove it".formatted(bands.get()));
     } else if (usable.stream().allMatch(outcome -> isHealthy(outcome) == isWarning(outcome))) {
       check.report(
           Code.UNREACHABLE_BAND,
@@ -168,17 +163,17 @@ final class BandLint implements CheckLint {
           Code.ALARM_CONDITION,
           place,
           "'warning' accepts only samples that are healthy, so no sample is ever a warning%s; 'warning' must accept more than 'healthy': relax it, or reverse both if they describe the fault"
-              .formatted(bands));
+              .formatted(bands.get()));
     } else if (!usable.stream().allMatch(outcome -> isHealthy(outcome) || isWarning(outcome))) {
       return false;
     } else if (check.numberLine().filter(line -> isTurned(check, line)).isPresent()) {
-      reportTurned(check, bands);
+      reportTurned(check, bands.get());
     } else {
       check.report(
           Code.ALARM_CONDITION,
           place,
           "'warning' accepts every sample that is not healthy, so no sample is ever %s%s; 'warning' says what is still good enough, not when to warn"
-              .formatted(otherwise, bands));
+              .formatted(otherwise, bands.get()));
     }
     return true;
   }

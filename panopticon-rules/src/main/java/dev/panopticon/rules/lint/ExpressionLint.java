@@ -2,6 +2,7 @@ package dev.panopticon.rules.lint;
 
 import dev.panopticon.core.check.Question;
 import dev.panopticon.core.sample.SampleText;
+import dev.panopticon.rules.internal.expression.ExpressionCompiler;
 import dev.panopticon.rules.internal.expression.ExpressionNode;
 import dev.panopticon.rules.internal.expression.ExpressionNode.Binary;
 import dev.panopticon.rules.internal.expression.ExpressionNode.Call;
@@ -116,8 +117,8 @@ final class ExpressionLint implements CheckLint {
   }
 
   /** Reports majorities that are computed by hand. */
-  static void quorum(Scalar text, ParsedExpressions terms, Findings findings) {
-    for (ExpressionNode term : terms.of(text).stream().flatMap(ExpressionNode::all).toList()) {
+  static void quorum(Scalar text, ExpressionCompiler terms, Findings findings) {
+    for (ExpressionNode term : terms.term(text).stream().flatMap(ExpressionNode::all).toList()) {
       Optional<ExpressionNode> whole = MajorityPattern.of(term);
       if (whole.isPresent()) {
         findings.add(

@@ -52,8 +52,9 @@ final class LimitLint implements CheckLint {
       }
     }
     String query = check.asQuery(bands.number());
+    ValueRange values = ValueRange.of(query);
     // In 'timestamp - time()' the query is reversed, and the condition is right.
-    boolean isNegatedAge = ValueRange.of(query).max() <= 0 && !check.map().has("absent");
+    boolean isNegatedAge = values.max() <= 0 && !check.map().has("absent");
     // With a warning, the two conditions may contradict each other, which BandLint reports.
     if ((!check.map().has("warning") || rated.size() == 3)
         && !isNegatedAge
@@ -64,8 +65,8 @@ final class LimitLint implements CheckLint {
           "'healthy' seems to describe the fault, as an alert would (%s); write what is good instead"
               .formatted(bands));
     } else if (!check.map().has("absent")) {
-      cannotFail(check, ValueRange.of(query), bands);
-      idleFaults(check, ValueRange.of(query));
+      cannotFail(check, values, bands);
+      idleFaults(check, values);
     }
   }
 

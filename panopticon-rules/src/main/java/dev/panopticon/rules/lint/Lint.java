@@ -2,6 +2,7 @@ package dev.panopticon.rules.lint;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.rules.internal.discovery.Discoveries;
+import dev.panopticon.rules.internal.expression.ExpressionCompiler;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
@@ -253,12 +254,12 @@ public final class Lint {
    *
    * @param loaded the cluster and its files
    * @param findings reports problems in the cluster file
-   * @param terms the parsed expressions
+   * @param terms gives the parsed expressions, whose errors were reported during loading
    */
-  record LintedCluster(LoadedCluster loaded, Findings findings, ParsedExpressions terms) {
+  record LintedCluster(LoadedCluster loaded, Findings findings, ExpressionCompiler terms) {
     static LintedCluster of(LoadedCluster loaded, LocalDate today, Problems problems) {
       return new LintedCluster(
-          loaded, Findings.of(loaded, today, problems), new ParsedExpressions());
+          loaded, Findings.of(loaded, today, problems), new ExpressionCompiler(new Problems()));
     }
 
     Cluster cluster() {
@@ -294,7 +295,12 @@ public final class Lint {
 
     private LintedCheck linted(LoadedComponent component, LoadedCheck check) {
       return new LintedCheck(
-          loaded, component, check, findings(component).within(check.map()), terms);
+          loaded,
+          component,
+          check,
+          findings(component).within(check.map()),
+          terms,
+          new LintedCheck.Derived());
     }
   }
 }

@@ -7,6 +7,7 @@ import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
 import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Query;
+import dev.panopticon.rules.internal.expression.ExpressionCompiler;
 import dev.panopticon.rules.internal.expression.ExpressionNode;
 import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
@@ -37,17 +38,32 @@ import java.util.stream.Stream;
  * @param owner the component it belongs to
  * @param loaded the check and its keys
  * @param findings reports problems in this check
- * @param terms the parsed expressions
+ * @param terms gives the parsed expressions, whose errors were reported during loading
+ * @param derived what several lints need, which is worked out once
  */
 record LintedCheck(
     LoadedCluster cluster,
     LoadedComponent owner,
     LoadedCheck loaded,
     Findings findings,
-    ParsedExpressions terms) {
+    ExpressionCompiler terms,
+    Derived derived) {
   private static final String VOTERS = "voters";
   private static final int MAX_EXAMINED_LENGTH = 5_000;
   private static final int MAX_EXAMINED_PARTS = 100;
+
+  /** The results of the costly questions about one check. Not thread-safe. */
+  static final class Derived {
+    private final Map<String, Optional<ExpressionNode>> terms = new HashMap<>();
+    private final Map<String, String> queries = new HashMap<>();
+    private Optional<NumberLine> numberLine = Optional.empty();
+    private boolean hasNumberLine;
+  }
+
+  /** Returns the same check, whose findings are not reported. */
+  LintedCheck muted() {
+    return new LintedCheck(cluster, owner, loaded, findings.muted(), terms, derived);
+  }
 
   Check check() {
     return loaded.check();
@@ -99,7 +115,7 @@ record LintedCheck(
   }
 
   Optional<ExpressionNode> term(String key) {
-    return scalar(key).flatMap(this::term);
+    return derived.terms.computeIfAbsent(key, first -> scalar(key).flatMap(this::term));
   }
 
   /** Returns the voters as they are written: inherited ones have lost their parameters. */
@@ -127,7 +143,7 @@ record LintedCheck(
 
   /** Returns the parsed expression. Its errors were reported during loading. */
   Optional<ExpressionNode> term(Scalar text) {
-    return terms.of(text);
+    return terms.term(text);
   }
 
   /** Returns the names of its numbers. */
@@ -147,7 +163,12 @@ record LintedCheck(
   }
 
   Optional<NumberLine> numberLine() {
-    return conditions().flatMap(known -> NumberLine.of(known, numbers(), parameters()));
+    if (!derived.hasNumberLine) {
+      derived.numberLine =
+          conditions().flatMap(known -> NumberLine.of(known, numbers(), parameters()));
+      derived.hasNumberLine = true;
+    }
+    return derived.numberLine;
   }
 
   /**
@@ -155,6 +176,10 @@ record LintedCheck(
    * The result is empty if that is not valid PromQL, or too large to examine.
    */
   String asQuery(String number) {
+    return derived.queries.computeIfAbsent(number, this::joinedQuery);
+  }
+
+  private String joinedQuery(String number) {
     Map<String, String> queries = new HashMap<>(Map.of("now", "time()"));
     String fold = map().text("fold");
     check()

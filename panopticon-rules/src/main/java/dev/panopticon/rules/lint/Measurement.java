@@ -20,6 +20,7 @@ record Measurement(Scale scale, String metric) {
   private static final Pattern RATES = Pattern.compile("i?rate|increase");
   private static final Pattern WHOLE =
       Pattern.compile("(?i).*(size_bytes|total_bytes|capacity|max|limit|quota|requests_total).*");
+  private static final Pattern SERIES_OF_HISTOGRAM = Pattern.compile("_(bucket|sum|max)$");
   private static final Measurement UNKNOWN = new Measurement(Scale.OTHER, "");
 
   /** The units that limits are often confused in. */
@@ -132,12 +133,16 @@ record Measurement(Scale scale, String metric) {
   }
 
   private static Scale scale(String metric) {
-    return switch (metric.replaceFirst("_(bucket|sum|max)$", "").replaceFirst(".*[_:]", "")) {
+    return switch (lastWord(SERIES_OF_HISTOGRAM.matcher(metric).replaceFirst(""))) {
       case "ratio" -> Scale.RATIO;
       case "percent", "percentage" -> Scale.PERCENT;
       case "seconds" -> Scale.SECONDS;
       case "bytes" -> Scale.BYTES;
       default -> Scale.OTHER;
     };
+  }
+
+  private static String lastWord(String metric) {
+    return metric.substring(Math.max(metric.lastIndexOf('_'), metric.lastIndexOf(':')) + 1);
   }
 }

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.lint;
 
+import dev.panopticon.core.internal.lazy.RecentCache;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlExpression.Range;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
@@ -26,6 +27,8 @@ enum MetricKind {
   COUNTER(".*_(total|count|bucket|seconds_sum)"),
   OTHER("(?s).*");
 
+  private static final RecentCache<MetricKind> RECENT = new RecentCache<>(50_000);
+
   private final Pattern names;
 
   MetricKind(String names) {
@@ -33,6 +36,10 @@ enum MetricKind {
   }
 
   static MetricKind of(String metric) {
+    return RECENT.get(metric, MetricKind::find);
+  }
+
+  private static MetricKind find(String metric) {
     return Stream.of(values())
         .filter(kind -> kind.names.matcher(metric).matches())
         .findFirst()

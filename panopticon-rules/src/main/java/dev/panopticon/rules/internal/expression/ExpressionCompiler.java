@@ -3,6 +3,7 @@ package dev.panopticon.rules.internal.expression;
 import dev.panopticon.core.check.Condition;
 import dev.panopticon.core.check.Measure;
 import dev.panopticon.core.check.Row;
+import dev.panopticon.core.internal.lazy.WeakCache;
 import dev.panopticon.rules.internal.expression.Expression.Logical;
 import dev.panopticon.rules.internal.expression.Expression.Numeric;
 import dev.panopticon.rules.internal.expression.ExpressionNode.Binary;
@@ -14,12 +15,10 @@ import dev.panopticon.rules.problem.Place;
 import dev.panopticon.rules.problem.Problems;
 import dev.panopticon.rules.problem.Replacement;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,22 +28,19 @@ import org.jspecify.annotations.Nullable;
  * computed, and a condition that depends on it is {@link Condition.Truth#UNDEFINED}. {@code &&} and
  * {@code ||} evaluate their right side only if the left side does not decide the result.
  *
- * <p>Not thread-safe. Use one instance while loading a set of files, because it keeps its parser
- * and caches the parsed expressions.
+ * <p>Not thread-safe. Use one instance while loading a set of files, because it keeps its parser.
  */
 public final class ExpressionCompiler {
-  private static final int MAX_SHARED = 2_000;
-  private static final int MAX_SHARED_LENGTH = 200;
   private static final ErrorListener IGNORED = (code, offset, length, message, instead) -> {};
 
-  /** The syntax trees of short expressions, which each member, reload and cluster needs again. */
-  private static final Map<String, SyntaxTree> SHARED = new ConcurrentHashMap<>();
+  /**
+   * The syntax trees for as long as a parsed file has their text, because the lint and each member,
+   * reload and cluster need them again. A text with a syntax error has none.
+   */
+  private static final WeakCache<String, Optional<SyntaxTree>> PARSED = new WeakCache<>();
 
   private final Problems problems;
   private @Nullable ExpressionParser parser;
-
-  /** The syntax trees by text. Large clusters repeat the same expressions many times. */
-  private final Map<String, SyntaxTree> parsed = new HashMap<>();
 
   /** Creates a compiler that adds its errors to the given problems. */
   public ExpressionCompiler(Problems problems) {
@@ -213,21 +209,17 @@ public final class ExpressionCompiler {
   }
 
   private Optional<SyntaxTree> tree(String text, ErrorListener errors) {
-    SyntaxTree known = parsed.containsKey(text) ? parsed.get(text) : SHARED.get(text);
-    if (known != null) {
-      return Optional.of(known.withErrors(errors));
-    }
+    // The tree gets a copy, because the text itself would keep its entry in the cache alive.
+    return PARSED
+        .get(text, key -> parser().parse(new String(key), IGNORED))
+        .map(tree -> tree.withErrors(errors))
+        .or(() -> parser().parse(text, errors));
+  }
+
+  private ExpressionParser parser() {
     if (parser == null) {
       parser = new ExpressionParser();
     }
-    Optional<SyntaxTree> tree = parser.parse(text, errors);
-    tree.ifPresent(found -> parsed.put(text, found));
-    if (tree.isPresent() && text.length() <= MAX_SHARED_LENGTH) {
-      if (SHARED.size() >= MAX_SHARED) {
-        SHARED.clear();
-      }
-      SHARED.put(text, tree.get().withErrors(IGNORED));
-    }
-    return tree;
+    return parser;
   }
 }
