@@ -178,6 +178,7 @@ checks:
     means: pods
     runbook: "First: `kubectl -n ${workload_namespace} logs POD --previous`, and the exit code in `kubectl describe pod`."
     # In the last 5 minutes, and 10 minutes before. The warning does not begin for a pod that has been ready again for a minute.
+    # The last line follows from the others, and is all that a watch sends while no pod crashes.
     query: >-
       max by (namespace, pod) (
       max_over_time(kube_pod_container_status_waiting_reason{namespace="${workload_namespace}",reason="CrashLoopBackOff"}[5m])
@@ -187,6 +188,7 @@ checks:
       unless on (namespace, pod, uid) (min_over_time(kube_pod_status_ready{namespace="${workload_namespace}",condition="true"}[1m]) == 1
       unless on (namespace, pod, uid)
       max_over_time(kube_pod_container_status_waiting_reason{namespace="${workload_namespace}",reason="CrashLoopBackOff"}[5m] offset 15m)))
+      and on () max_over_time(kube_pod_container_status_waiting_reason{namespace="${workload_namespace}",reason="CrashLoopBackOff"}[5m])
     where: { pod: "${name}-*" }
     by: [namespace, pod]
     voters: 0
@@ -213,7 +215,8 @@ checks:
         "workload", "$1", "pod", "(.+?)-([^aeiou-]{6,10}-[a-z0-9]{5}|[^aeiou-]{5}|[0-9]+)"))
       # Services that had pods of a workload within the last hour, and still exist without any endpoint. The three parts read
       # EndpointSlices, Endpoints, and the counts of an old kube-state-metrics, which only have the name of the Service.
-      # Left out are Services for metrics, a release or a role, which can rightly be empty.
+      # Left out are Services for metrics, a release or a role, which can rightly be empty. The last lines ask whether any
+      # Service is empty, which is all that a watch sends while none is.
       lost: >-
         count by (namespace, workload) (group by (namespace, workload, endpoint) (label_replace(
         label_replace(max_over_time(kube_endpointslice_endpoints{namespace="${workload_namespace}",endpointslice!~".+-(metrics|canary|preview|ro|read|repl|replicas?|standby)-[^-]+"}[1h]),
@@ -231,6 +234,9 @@ checks:
         or label_replace(kube_endpoint_address_available{namespace="${workload_namespace}"} == 0
         and on (namespace, endpoint) max_over_time(kube_endpoint_address_available{namespace="${workload_namespace}"}[1h]) > 0,
         "workload", "$1", "endpoint", "(.+)")))
+        and on () (kube_endpointslice_info{namespace="${workload_namespace}"} unless on (endpointslice) kube_endpointslice_endpoints{namespace="${workload_namespace}"}
+        or kube_endpoint_info{namespace="${workload_namespace}"} unless on (endpoint) (kube_endpoint_address{namespace="${workload_namespace}"} or kube_endpoint_address_available{namespace="${workload_namespace}"} > 0)
+        or kube_endpoint_address_available{namespace="${workload_namespace}"} == 0)
     # After that hour, a fault stays for as long as no Service leads to the workload, and some Service is empty.
     listed-by: >-
       group by (namespace, workload) (label_replace(kube_deployment_spec_replicas{namespace="${workload_namespace}"} > 0, "workload", "$1", "deployment", "(.+)")
@@ -241,8 +247,9 @@ checks:
       or label_replace(kube_pod_info{namespace="${workload_namespace}"}, "ip", "$1", "pod_ip", "(.+)") and on (ip) kube_endpoint_address{namespace="${workload_namespace}"},
       "workload", "$1", "pod", "(.+?)-([^aeiou-]{6,10}-[a-z0-9]{5}|[^aeiou-]{5}|[0-9]+)")
       or label_replace(kube_endpoint_address_available{namespace="${workload_namespace}"} > 0, "workload", "$1", "endpoint", "(.+)"))
-      and on (namespace) (kube_endpointslice_info{namespace="${workload_namespace}"} unless on (endpointslice) kube_endpointslice_endpoints{namespace="${workload_namespace}"}
-      or kube_endpoint_info{namespace="${workload_namespace}"} unless on (endpoint) (kube_endpoint_address{namespace="${workload_namespace}"} or kube_endpoint_address_available{namespace="${workload_namespace}"} > 0))
+      and on () (kube_endpointslice_info{namespace="${workload_namespace}"} unless on (endpointslice) kube_endpointslice_endpoints{namespace="${workload_namespace}"}
+      or kube_endpoint_info{namespace="${workload_namespace}"} unless on (endpoint) (kube_endpoint_address{namespace="${workload_namespace}"} or kube_endpoint_address_available{namespace="${workload_namespace}"} > 0)
+      or kube_endpoint_address_available{namespace="${workload_namespace}"} == 0)
     by: [namespace, workload]
     join-on: [namespace, workload]
     voters: 0

@@ -74,8 +74,14 @@ public final class StuckPods {
               + " or kube_pod_status_phase{phase=~\"Succeeded|Failed\"} == 1)")
           .formatted(READY, ON_POD);
 
-  /** The query, which has no result while all pods are ready and have not crashed. */
-  public static final String QUERY =
+  /** Each state of a workload needs one of these, except NEW, which matters only beside another. */
+  private static final String ANY_SIGN =
+      ("%s or changes(%s[2m]) > 0 unless%skube_pod_info{created_by_kind=\"Job\"}"
+              + " or kube_deployment_status_condition{condition=\"ReplicaFailure\",status=\"true\"} == 1"
+              + " or kube_statefulset_status_replicas == 0 and kube_statefulset_replicas > 0")
+          .formatted(UNREADY, RESTARTS, ON_POD);
+
+  private static final String STATES =
       String.join(
           " or ",
           pods(
@@ -102,6 +108,12 @@ public final class StuckPods {
                   + lasting("kube_statefulset_status_replicas", "== 0")
                   + " and "
                   + lasting("kube_statefulset_replicas", "> 0")));
+
+  /**
+   * The query, which has no result while all pods are ready and have not crashed. A source then
+   * needs to send only its last operand.
+   */
+  public static final String QUERY = "(%s) and on () (%s)".formatted(STATES, ANY_SIGN);
 
   private final Snapshot snapshot;
 

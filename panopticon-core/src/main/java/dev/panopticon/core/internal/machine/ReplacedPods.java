@@ -24,7 +24,9 @@ public final class ReplacedPods {
   public static final String QUERY =
       ("group by (job, instance, pod) ((max by (job, namespace) (timestamp(%1$s) unless %1$s offset 5m)"
               + " - on (job, namespace) group_right () timestamp(%1$s))"
-              + " * count_over_time(%1$s[5m] offset 5m) > 2.2 * 300)")
+              + " * count_over_time(%1$s[5m] offset 5m) > 2.2 * 300)"
+              // This follows from the rest, but lets a source skip it while no pod is new.
+              + " and on () (%1$s unless %1$s offset 5m)")
           .formatted("up{pod!=\"\"}");
 
   private ReplacedPods() {}

@@ -51,11 +51,13 @@ public record UnreadyPods(
    * If it is still ready after three minutes, only Prometheus cannot reach it.
    */
   public static final String QUERY =
-      ("(kube_pod_info and on (node) %1$s or %2$s or 0 * kube_pod_info{node!=\"\"} and on () (%1$s or up{pod!=\"\"} == 0)"
+      ("((kube_pod_info and on (node) %1$s or %2$s or 0 * kube_pod_info{node!=\"\"} and on () (%1$s or up{pod!=\"\"} == 0)"
               + " unless on (namespace, pod) (kube_pod_status_ready{condition=\"true\"} == 1 or time() - kube_pod_created < 300))"
               + " unless on (namespace, pod) kube_pod_status_phase{phase=~\"Succeeded|Failed\"} == 1"
               + " or 4 * group by (namespace, pod) (up{pod!=\"\"} == 0 and on (namespace, pod) kube_pod_status_ready{condition=\"true\"} == 1"
-              + " and on (namespace, pod) kube_pod_info{created_by_kind!=\"Node\"})")
+              + " and on (namespace, pod) kube_pod_info{created_by_kind!=\"Node\"}))"
+              // This follows from the rest, but lets a source skip it.
+              + " and on () (kube_node_status_condition{condition=\"Ready\",status=\"true\"} == 0 or up{node!=\"\"} == 0 or up{pod!=\"\"} == 0)")
           .formatted(
               "(kube_node_status_condition{condition=\"Ready\",status=\"true\"} == 0"
                   + " or max by (node) (up{node!=\"\"}) == 0 and on (node) up{node!=\"\"} offset 3m == 1)",

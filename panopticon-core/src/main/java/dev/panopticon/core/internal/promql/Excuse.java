@@ -2,6 +2,9 @@ package dev.panopticon.core.internal.promql;
 
 import dev.panopticon.core.internal.promql.PromqlExpression.Binary;
 import dev.panopticon.core.internal.promql.PromqlExpression.Selector;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -31,8 +34,28 @@ public record Excuse(QueryFacts targets, boolean isOnlyForDown) {
       operator = set.operator();
       first = set.left().bare();
     }
-    return Precedence.of(operator) == Precedence.AND
-        && first instanceof Binary down
+    return Precedence.of(operator) == Precedence.AND && isDown(first);
+  }
+
+  /** Returns whether every alternative of an excuse can only select targets that are down. */
+  public static boolean needsDown(PromqlExpression excuse) {
+    Deque<PromqlExpression> open = new ArrayDeque<>(List.of(excuse));
+    while (!open.isEmpty()) {
+      PromqlExpression next = open.pop().bare();
+      if (next instanceof Binary set && Precedence.of(set.operator()).isSetOperator()) {
+        open.push(set.left());
+        if (set.operator().equals("or")) {
+          open.push(set.right());
+        }
+      } else if (!isDown(next)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean isDown(PromqlExpression part) {
+    return part instanceof Binary down
         && down.operator().equals("==")
         && !down.isBool()
         && isUp(down.left())

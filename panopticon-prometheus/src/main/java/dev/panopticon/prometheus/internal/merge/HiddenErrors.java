@@ -42,7 +42,7 @@ final class HiddenErrors {
 
   /** Returns whether a side certainly has at most one series for each match. */
   private static boolean isUnique(PromqlExpression side, Grouping matching) {
-    if (!(side.bare() instanceof Call call) || !call.isAggregation()) {
+    if (!(side.bare() instanceof Call call) || !(call.isAggregation() || picksOne(call))) {
       return false;
     }
     Grouping kept = call.grouping().orElse(new Grouping("by", List.of()));
@@ -50,5 +50,11 @@ final class HiddenErrors {
         && kept.labels().stream()
             .allMatch(
                 label -> matching.labels().contains(label) == matching.keyword().equals("on"));
+  }
+
+  private static boolean picksOne(Call call) {
+    return call.name().equals("topk")
+        && !call.operands().isEmpty()
+        && call.operands().get(0).constant().orElse(0) == 1;
   }
 }

@@ -10,7 +10,7 @@ import java.util.function.Function;
 /**
  * Knows whether a server evaluates PromQL. A mock that looks its answers up by the text of the
  * query does not, and must get the queries as they are written. Also holds what earlier fetches
- * have merged and joined. Thread-safe.
+ * have merged, joined and found calm. Thread-safe.
  */
 final class MergeSupport {
   static final Query PROBE =
@@ -18,7 +18,12 @@ final class MergeSupport {
 
   private final Merges merges = new Merges();
   private final JoinPolicy joins = new JoinPolicy();
+  private final CheapQuestions questions = new CheapQuestions();
   private volatile boolean isConfirmed;
+
+  CheapQuestions questions() {
+    return questions;
+  }
 
   Merges merges() {
     return merges;

@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus.internal.query;
 
+import dev.panopticon.core.internal.lazy.RecentCache;
 import dev.panopticon.core.internal.promql.Matcher;
 import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.ParsedQuery.Edit;
@@ -21,15 +22,18 @@ import java.util.regex.Pattern;
 final class NegatedClasses {
   private static final Pattern CLASS = Pattern.compile("\\[\\^?+.[^]]*+]");
   private static final Pattern WITHOUT_SEPARATOR = Pattern.compile("\\[\\^[-./_]]");
+  private static final RecentCache<String> RECENT = new RecentCache<>(500_000);
 
   private NegatedClasses() {}
 
   /** Returns an equivalent query, or the same one if that would be too long. */
   static Query rewrite(Query query) {
-    String text = query.text();
-    if (!text.contains("[^")) {
-      return query;
-    }
+    return query.text().contains("[^")
+        ? Query.of(RECENT.get(query.text(), NegatedClasses::rewrite))
+        : query;
+  }
+
+  private static String rewrite(String text) {
     List<Edit> edits =
         ParsedQuery.tryParse(text).stream()
             .flatMap(parsed -> parsed.selectors().stream())
@@ -45,8 +49,8 @@ final class NegatedClasses {
             .toList();
     String result = ParsedQuery.edit(text, edits);
     return result.getBytes(StandardCharsets.UTF_8).length <= StoreLimits.MAX_QUERY_BYTES
-        ? Query.of(result)
-        : query;
+        ? result
+        : text;
   }
 
   /** With escapes or named classes, a bracket need not begin or end a class. */

@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus.internal.query;
 
+import dev.panopticon.core.internal.lazy.RecentCache;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.prometheus.internal.exchange.Server;
 import dev.panopticon.prometheus.internal.query.OptionalParameters.Parameter;
@@ -25,6 +26,9 @@ public final class QueryRequests {
 
   /** Some servers keep whole seconds only; Prometheus and VictoriaMetrics keep milliseconds. */
   private static final long TOLERATED_MILLIS = 999;
+
+  /** A watch sends the same queries in each poll, and the encoder is slow. */
+  private static final RecentCache<String> ENCODED = new RecentCache<>(500_000);
 
   private final QueryType type;
   private final URI address;
@@ -125,7 +129,7 @@ public final class QueryRequests {
   }
 
   private static String encoded(Query query) {
-    return URLEncoder.encode(query.text(), StandardCharsets.UTF_8);
+    return ENCODED.get(query.text(), text -> URLEncoder.encode(text, StandardCharsets.UTF_8));
   }
 
   private static HttpRequest.Builder common(HttpRequest.Builder request) {

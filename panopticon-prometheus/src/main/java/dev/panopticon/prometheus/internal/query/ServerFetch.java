@@ -131,6 +131,13 @@ final class ServerFetch {
    * Leaves no request and no thread behind.
    */
   Map<Query, Answer> ask(QueryRequests requests, Set<Query> queries) {
+    MergeSupport support = upstream.merging();
+    return options.mergesQueries() && support.isConfirmed()
+        ? support.questions().ask(some -> askMerged(requests, some), queries)
+        : askMerged(requests, queries);
+  }
+
+  private Map<Query, Answer> askMerged(QueryRequests requests, Set<Query> queries) {
     if (options.mergesQueries() && queries.size() > 1) {
       MergeSupport support = upstream.merging();
       List<MergedQuery> merged = new ArrayList<>(support.merges().of(queries));

@@ -42,6 +42,7 @@ class MergedQueryTest {
           m{job="%"} > bool on (i) group_left n{job="%"} -> m{job=~"a|b"} > bool on (i, job) group_left () n{job=~"a|b"}
           m{job="%"} unless on (i) n -> m{job=~"a|b"} unless on (i) n
           m{job="%"} * on (i) group_left (x) n{job="node"} -> m{job=~"a|b"} * on (i) group_left (x) n{job="node"}
+          (m{job="%"} * on (i) group_left topk by (i) (1, o)) and n{job="%"} -> (m{job=~"a|b"} * on (i) group_left () topk by (i) (1, o)) and n{job=~"a|b"}
           sum(m{job="%"}) / sum(n{job="%"} * on (i) group_left max by (i) (o)) -> sum by (job) (m{job=~"a|b"}) / sum by (job) (n{job=~"a|b"} * on (i) group_left () max by (i) (o))
           histogram_quantile(0.9, sum by (le) (m{job="%"})) / max(n{job="%"}) -> histogram_quantile(0.9, sum by (le, job) (m{job=~"a|b"})) / max by (job) (n{job=~"a|b"})
           m{job="%"} > scalar(n) -> m{job=~"a|b"} > scalar(n)
@@ -79,6 +80,7 @@ class MergedQueryTest {
         "sum by (i) (sum by (v) (m{job=\"%\"})) * sum by (i) (n{job=\"%\"})",
         "sum without (job, i) (m{job=\"%\"}) * sum by (i) (n{job=\"%\"})",
         "m{job=\"%\"} * (n + on (i) group_right o)",
+        "(m{job=\"%\"} * on (i) group_left topk by (i) (2, o)) and n{job=\"%\"}",
         "sum(m{job=\"%\"} * on (i) group_left o) and sum(n{job=\"%\"})",
         "sum(m{job=\"%\"}) / sum(n{job=\"%\"} * on (i) group_left max by (i, v) (o))",
         "m{job=\"%\"} unless (label_replace(n, 'i', '', '', '') + o)",

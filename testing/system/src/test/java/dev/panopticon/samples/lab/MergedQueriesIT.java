@@ -499,6 +499,45 @@ class MergedQueriesIT {
     }
   }
 
+  /** One target of two is down for a minute in the middle, while the other job has no fault. */
+  @ParameterizedTest
+  @MethodSource("servers")
+  void queriesWithACheapPart_beforeDuringAndAfterAFault_getTheSameSamples(String server)
+      throws Exception {
+    RemoteWrite request = new RemoteWrite(NOW);
+    List<Query> queries = new ArrayList<>();
+    for (String job : List.of("faulty", "sound")) {
+      request.add("up", Map.of("job", job, "instance", "n0"), AGE, 0, age -> 1);
+      request.add(
+          "up",
+          Map.of("job", job, "instance", "n1"),
+          AGE,
+          0,
+          age -> job.equals("faulty") && age > 45 && age <= 105 ? 0 : 1);
+      Stream.of(
+              "(%1$s + %1$s + %1$s + %1$s) and on () %1$s == 0",
+              "%1$s unless (up == 0 and %1$s and %1$s and %1$s)",
+              "count(%1$s == 0) > 0 unless count(%1$s == 2)")
+          .forEach(form -> queries.add(Query.of(form.formatted("up{job=\"" + job + "\"}"))));
+    }
+    send(request, "gated_series", Set.of(server));
+
+    try (PrometheusSource lasting = source(server)) {
+      for (int age = 180; age >= 0; age -= 30) {
+        Instant at = NOW.minusSeconds(age);
+        Snapshot cheap = lasting.range(at, at, STEP).snapshots(queries).findFirst().orElseThrow();
+        try (PrometheusSource plain = source(server).withQueryMerging(false)) {
+          Snapshot whole = plain.range(at, at, STEP).snapshots(queries).findFirst().orElseThrow();
+          assertThat(queries)
+              .allSatisfy(
+                  query ->
+                      assertThat(text(cheap.answer(query))).isEqualTo(text(whole.answer(query))));
+        }
+        assertThat(isEmpty(cheap.answer(queries.get(0)))).isEqualTo(age != 60 && age != 90);
+      }
+    }
+  }
+
   @Test
   void fetchEach_clusterThatTheServerNeverHad_hasNoDataBesideOneThatHas() {
     List<List<Query>> clusters =
