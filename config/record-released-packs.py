@@ -12,7 +12,7 @@ import zlib
 
 import yaml
 
-RELEASES = "1f0d128 d7a2411 c7ba3f29 c4e082e0 bbbda62c b684e5e6 83a17421 38c291a7 4c2e07f1 b01dea88".split()
+RELEASES = "1f0d128 d7a2411 c7ba3f29 c4e082e0 bbbda62c b684e5e6 83a17421 38c291a7 4c2e07f1 b01dea88 5b362167".split()
 # The numbers of the last releases without request checks, and without the key `adaptable`.
 BEFORE_REQUEST_CHECKS = 3
 BEFORE_ADAPTABLE = 9

@@ -116,7 +116,9 @@ class ReleasedFormatTest {
         "-83a17421",
         "-38c291a7",
         "-4c2e07f1",
-        "-b01dea88"
+        "-b01dea88",
+        "-5b362167",
+        "-of-lost-samples-5b362167"
       })
   void trackerState_thatWasStored_isReadWhole(String suffix) throws IOException {
     String stored = Files.readString(FOLDER.resolve("tracker-state" + suffix + ".json"));

@@ -284,7 +284,8 @@ class InitFilesTest {
         "83a17421",
         "38c291a7",
         "4c2e07f1",
-        "b01dea88"
+        "b01dea88",
+        "5b362167"
       })
   void addedTo_fileOfARelease_addsOnlyTheNewJob(String release) throws IOException, DraftException {
     Path released = Path.of("src/test/resources/released/init");

@@ -186,7 +186,8 @@ class ToolsAgreeTest {
     "83a17421, true",
     "38c291a7, true",
     "4c2e07f1, false",
-    "b01dea88, false"
+    "b01dea88, false",
+    "5b362167, false"
   })
   void check_ofTheFileOfARelease_advisesPaging_andPasses(String release, boolean needsStep) {
     CommandRun ran =

@@ -159,7 +159,8 @@ class ReleasedPageTest {
         "83a17421",
         "38c291a7",
         "4c2e07f1",
-        "b01dea88"
+        "b01dea88",
+        "5b362167"
       })
   void database_ofALaterRelease_isReadWhole(String commit) throws Exception {
     JsonNode stored = unpack("docker-swarm-" + commit + ".mv.db.gz", "stored-" + commit + ".json");

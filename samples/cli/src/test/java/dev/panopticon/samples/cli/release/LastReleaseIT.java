@@ -28,21 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
  * first can load, and allows no difference.
  */
 class LastReleaseIT {
-  private static final String LAST_RELEASE = "b01dea88";
+  private static final String LAST_RELEASE = "5b362167";
 
   /** Empty this list when {@link #LAST_RELEASE} changes. */
-  private static final List<Intended> INTENDED =
-      List.of(
-          new Intended(
-              "check-weave-net.yaml+connections",
-              "connections",
-              Change.WORSE,
-              "a router that kept connecting was healthy"),
-          new Intended(
-              "workloads",
-              ".+/endpoints",
-              Change.NEWLY_RATED,
-              "a Service that had lost its endpoints was healthy"));
+  private static final List<Intended> INTENDED = List.of();
 
   /** The letters of the ratings, from the best to the worst. */
   private static final String ORDER = ".wuc";
