@@ -11,6 +11,10 @@ module dev.panopticon.core {
   exports dev.panopticon.core.evidence to
       dev.panopticon.prometheus,
       dev.panopticon.rules;
+  exports dev.panopticon.core.internal.fatal to
+      dev.panopticon.prometheus,
+      dev.panopticon.rules,
+      dev.panopticon.spring.boot;
   exports dev.panopticon.core.internal.incident to
       dev.panopticon.prometheus;
   exports dev.panopticon.core.incident;

@@ -26,6 +26,7 @@ class CoreArchitectureTest {
   /** Each line has a package, followed by those that it may use. */
   private static final List<List<String>> MAP =
       """
+      fatal
       lazy
       purpose
       text
@@ -45,7 +46,7 @@ class CoreArchitectureTest {
       insight text promql sample rating machine check evidence node cluster
       incident text rating check evidence node cluster insight
       message text rating check evidence node cluster insight incident
-      watch message lazy text promql sample rating machine traffic check plan evidence node cluster insight incident
+      watch message fatal lazy text promql sample rating machine traffic check plan evidence node cluster insight incident
       """
           .lines()
           .map(line -> List.of(line.split(" ", -1)))
@@ -70,7 +71,7 @@ class CoreArchitectureTest {
                     nameMatching(WATCHING)
                         .or(
                             nameMatching(
-                                ".*\\.(GateClock|ExpositionSource|UnmeasuredLog)(\\$.*)?")))));
+                                ".*\\.(FatalErrors|GateClock|ExpositionSource|UnmeasuredLog)(\\$.*)?")))));
   }
 
   @Test

@@ -40,6 +40,12 @@ class ExportsTest {
             tuple(
                 "dev.panopticon.core.internal.engine",
                 Set.of("dev.panopticon.prometheus", "dev.panopticon.rules")),
+            tuple(
+                "dev.panopticon.core.internal.fatal",
+                Set.of(
+                    "dev.panopticon.prometheus",
+                    "dev.panopticon.rules",
+                    "dev.panopticon.spring.boot")),
             tuple("dev.panopticon.core.internal.incident", Set.of("dev.panopticon.prometheus")),
             tuple(
                 "dev.panopticon.core.internal.promql",

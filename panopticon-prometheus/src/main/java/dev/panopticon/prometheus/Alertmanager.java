@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus;
 
+import dev.panopticon.core.internal.fatal.FatalErrors;
 import dev.panopticon.prometheus.access.Access;
 import dev.panopticon.prometheus.internal.alerting.AlertSettings;
 import dev.panopticon.prometheus.internal.alerting.AlertmanagerApi;
@@ -251,7 +252,9 @@ public final class Alertmanager {
   /**
    * Returns a copy with a handler for failed requests. For each request that an Alertmanager did
    * not accept, the handler receives one line with the host, the port and the cause. By default,
-   * failures are logged with the {@link System.Logger} that has the name of this class.
+   * failures are logged with the {@link System.Logger} that has the name of this class. A {@link
+   * VirtualMachineError} or a {@link LinkageError}, while sending or in the handler, goes to the
+   * thread's uncaught exception handler.
    *
    * @param handler is called from the threads that send alerts, and must not block
    */
@@ -297,7 +300,9 @@ public final class Alertmanager {
     try {
       problemHandler.get().accept(problem);
     } catch (Throwable thrown) {
-      log(problem, thrown);
+      if (!FatalErrors.escalate(thrown)) {
+        log(problem, thrown);
+      }
     }
   }
 

@@ -7,6 +7,7 @@ import dev.panopticon.core.watch.Panopticon;
 import dev.panopticon.core.watch.Watch;
 import dev.panopticon.prometheus.internal.alerting.SenderPool;
 import dev.panopticon.testing.Logged;
+import dev.panopticon.testing.Uncaught;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -172,6 +173,24 @@ class AlertmanagerTest {
             .isEqualTo(
                 "Alerts were not sent: " + server.address() + " rejects the alerts, HTTP 500");
       }
+    }
+  }
+
+  @Test
+  void onProblem_handlerRunsOutOfMemory_tellsTheHandlerForUncaughtExceptions() throws Exception {
+    OutOfMemoryError error = new OutOfMemoryError("made up");
+    Alertmanager down =
+        Alertmanager.at(closedPort())
+            .onProblem(
+                problem -> {
+                  throw error;
+                });
+    try (Uncaught uncaught = Uncaught.collect();
+        AlertDelivery alerts = down.start()) {
+      alerts.accept(pair.round("critical", "healthy"));
+
+      uncaught.await(error);
+      assertThat(alerts.isFailing()).isTrue();
     }
   }
 

@@ -2,6 +2,7 @@ package dev.panopticon.rules;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.internal.fatal.FatalErrors;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.rules.explain.EffectiveRules;
 import dev.panopticon.rules.internal.discovery.Discoveries;
@@ -286,6 +287,9 @@ public final class RuleWatch implements AutoCloseable {
   }
 
   private static void report(Throwable thrown) {
+    if (FatalErrors.escalate(thrown)) {
+      return;
+    }
     try {
       System.getLogger(RuleFiles.class.getName())
           .log(Level.WARNING, "The rules are still watched after a problem: " + thrown, thrown);
@@ -342,7 +346,8 @@ public final class RuleWatch implements AutoCloseable {
      * Adds a listener that is called after each reload, whether or not the changed files are valid.
      * The listener runs on the polling thread, so polling pauses until it returns. If it throws,
      * the exception is logged with the {@link System.Logger} of {@link RuleFiles}, and polling
-     * continues.
+     * continues. A {@link VirtualMachineError} or a {@link LinkageError} goes to the thread's
+     * uncaught exception handler instead.
      */
     public Builder onReload(Consumer<Reload> listener) {
       this.listener = this.listener.andThen(listener);

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.rules.RuleWatch.Reload;
 import dev.panopticon.testing.Logged;
+import dev.panopticon.testing.Polling;
+import dev.panopticon.testing.Uncaught;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -183,7 +185,7 @@ class RuleWatchTest extends WatchedRules {
         .hasMessage("the period must be above zero, was PT-0.000000001S");
   }
 
-  /** The one test with the real thread: it survives what a listener does, and ends when closed. */
+  /** The real thread survives what a listener does, and ends when closed. */
   @Test
   void start_changes_areToldByAThreadThatOnlyClosingEnds() throws Exception {
 
@@ -216,6 +218,24 @@ class RuleWatchTest extends WatchedRules {
     assertThat(thread.getName()).isEqualTo("panopticon-rules " + file);
     thread.join(TimeUnit.MINUTES.toMillis(1));
     assertThat(thread.isAlive()).isFalse();
+  }
+
+  @Test
+  void start_listenerRunsOutOfMemory_tellsTheHandlerForUncaughtExceptions() throws Exception {
+    OutOfMemoryError error = new OutOfMemoryError("made up");
+    Consumer<Reload> listener =
+        reload -> {
+          throw error;
+        };
+    try (Uncaught uncaught = Uncaught.collect();
+        RuleWatch watch =
+            RuleWatch.builder(file).every(Duration.ofMillis(1)).onReload(listener).start()) {
+      write("cluster.yaml", including("a.yaml", "b.yaml"));
+
+      uncaught.await(error);
+      Polling.await()
+          .untilAsserted(() -> assertThat(ids(watch.cluster())).containsExactly("a", "b"));
+    }
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.panopticon.spring;
 
 import dev.panopticon.core.cluster.Cause;
+import dev.panopticon.core.internal.fatal.FatalErrors;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.VisibleText;
 import dev.panopticon.core.watch.CauseEvent;
@@ -45,8 +46,10 @@ final class WatchLog {
     }
   }
 
+  /** A fatal error also reaches the handler for uncaught exceptions, as without the starter. */
   static void problem(Throwable problem) {
     LOG.warn("{}", VisibleText.of(problem.toString()));
+    FatalErrors.escalate(problem);
   }
 
   static void alerting(String problem) {

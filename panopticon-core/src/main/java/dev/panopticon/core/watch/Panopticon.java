@@ -208,7 +208,9 @@ public final class Panopticon {
 
   /**
    * Sets the handler for problems of the watch itself. By default, they are logged with the {@link
-   * System.Logger} that has the name of {@link Watch}. The handler is called when:
+   * System.Logger} that has the name of {@link Watch}, but a {@link VirtualMachineError}, such as
+   * an {@link OutOfMemoryError}, or a {@link LinkageError} goes to the thread's uncaught exception
+   * handler. The given handler is called when:
    *
    * <ul>
    *   <li>a listener, the source of the samples or the function that supplies the rules throws an

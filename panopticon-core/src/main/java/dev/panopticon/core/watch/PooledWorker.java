@@ -51,7 +51,7 @@ final class PooledWorker implements Worker {
       try {
         job.run();
       } catch (Throwable thrown) {
-        ProblemHandler.log(thrown);
+        ProblemHandler.unhandled(thrown);
       }
     }
   }

@@ -1,5 +1,6 @@
 package dev.panopticon.core.watch;
 
+import dev.panopticon.core.internal.fatal.FatalErrors;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Optional;
@@ -17,14 +18,18 @@ final class ProblemHandler {
 
   void report(Throwable problem) {
     if (handler.isEmpty()) {
-      log(problem);
+      unhandled(problem);
       return;
     }
     try {
       handler.get().accept(problem);
     } catch (Throwable worse) {
-      problem.addSuppressed(worse);
-      log(problem);
+      if (!FatalErrors.escalate(worse)) {
+        if (!worse.equals(problem)) { // a handler may throw the problem again
+          problem.addSuppressed(worse);
+        }
+        unhandled(problem);
+      }
     }
   }
 
@@ -33,7 +38,11 @@ final class ProblemHandler {
     lost.forEach(what -> report(new IllegalStateException(why + ", not delivered: " + what)));
   }
 
-  static void log(Throwable problem) {
+  /** Passes a fatal error to the handler for uncaught exceptions, and logs anything else. */
+  static void unhandled(Throwable problem) {
+    if (FatalErrors.escalate(problem)) {
+      return;
+    }
     try {
       LOG.log(Level.WARNING, "A watch goes on after a problem: " + problem, problem);
     } catch (Throwable ignored) {

@@ -1,5 +1,6 @@
 package dev.panopticon.prometheus.internal.alerting;
 
+import dev.panopticon.core.internal.fatal.FatalErrors;
 import dev.panopticon.core.internal.text.Text;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -167,6 +168,7 @@ public final class AlertSender {
     } catch (IOException failed) {
       return Optional.of(String.valueOf(failed.getMessage()));
     } catch (RuntimeException | Error broken) {
+      FatalErrors.escalate(broken);
       return Optional.of("the alerts could not be sent: " + broken);
     }
   }

@@ -7,6 +7,7 @@ import dev.panopticon.prometheus.FakeServer;
 import dev.panopticon.prometheus.WatchedPair;
 import dev.panopticon.prometheus.access.Access;
 import dev.panopticon.prometheus.internal.exchange.Server;
+import dev.panopticon.testing.Uncaught;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,6 +59,23 @@ class AlertSenderTest {
     assertThat(sender.problem()).isEmpty();
     assertThat(sender.failures()).isEqualTo(1);
     assertThat(posts()).extracting(FakeServer.Request::form).containsExactly("[]", "[]");
+  }
+
+  @Test
+  void tell_outOfMemory_isAFailure_andReachesTheHandlerForUncaughtExceptions() throws Exception {
+    OutOfMemoryError error = new OutOfMemoryError("made up");
+    AlertmanagerApi api =
+        (method, path, body) -> {
+          throw error;
+        };
+    take("critical", "healthy");
+
+    try (Uncaught uncaught = Uncaught.collect()) {
+      new AlertSender(alerts, api, pair.clock(), problems::add).sendIfDue();
+
+      assertThat(uncaught.received()).containsExactly(error);
+    }
+    assertThat(problems).containsExactly("the alerts could not be sent: " + error);
   }
 
   @Test
