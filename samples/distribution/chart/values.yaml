@@ -3,6 +3,11 @@
 # image: { repository: registry.example.org/panopticon, tag: 0.1.0, pullPolicy: IfNotPresent }
 imagePullSecrets: []
 
+# The objects have the name of the release. nameOverride is appended to it, and fullnameOverride replaces it.
+# Set them at the installation: a release that runs under the default names keeps them, and with them its volumes.
+nameOverride: ""
+fullnameOverride: ""
+
 # The address of Prometheus. The default is that of kube-prometheus-stack in the same namespace.
 prometheus: http://prometheus-operated:9090
 
@@ -25,7 +30,7 @@ rules: ""
 # The id of the cluster in the rules of the first start. The default is the label `cluster` of the targets, or `kubernetes`.
 cluster: ""
 
-# The address of the page that alerts link to.
+# The address of the page that alerts link to. While it has this default, the first host of the Ingress takes its place.
 externalUrl: http://localhost:8080
 
 # Further arguments of `panopticon serve`, such as --heartbeat or --deadline=30s.
@@ -42,6 +47,21 @@ storage:
 resources:
   requests: { cpu: 100m, memory: 1Gi }
   limits: { memory: 1Gi }
+
+# The page does not call the API of Kubernetes. Without `create` or `name`, the pods use the namespace's default account.
+serviceAccount:
+  create: false
+  name: ""
+  annotations: {}
+  automount: false
+
+# The page asks for its password behind the Ingress too, so give each host TLS.
+ingress:
+  enabled: false
+  className: ""
+  annotations: {}
+  hosts: []    # [{ host: status.example.org, paths: [{ path: /, pathType: Prefix }] }]
+  tls: []      # [{ secretName: status-tls, hosts: [status.example.org] }]
 
 podAnnotations: {}
 podLabels: {}

@@ -2,7 +2,7 @@
 apiVersion: v1
 kind: Secret
 metadata:
-  name: {{ print $.Release.Name "-clients" | quote }}
+  name: {{ print (include "panopticon.fullname" $) "-clients" | quote }}
   labels: {{ include "panopticon.labels" $ }}
 data:
   {{- range $server, $client := . }}

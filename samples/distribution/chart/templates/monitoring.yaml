@@ -1,10 +1,11 @@
 {{- if .Values.monitoring.enabled }}
+{{- $name := include "panopticon.fullname" . }}
 {{- $logs := printf "First: `kubectl -n %s logs -l app.kubernetes.io/instance=%s --all-containers --ignore-errors --tail 50`." .Release.Namespace .Release.Name }}
-{{- $own := printf "job=%q,namespace=%q" .Release.Name .Release.Namespace }}
+{{- $own := printf "job=%q,namespace=%q" $name .Release.Namespace }}
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
-  name: {{ quote .Release.Name }}
+  name: {{ quote $name }}
   labels: {{ include "panopticon.monitoringLabels" . }}
 spec:
   selector:
@@ -19,7 +20,7 @@ spec:
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
-  name: {{ quote .Release.Name }}
+  name: {{ quote $name }}
   labels: {{ include "panopticon.monitoringLabels" . }}
 spec:
   groups:
@@ -31,7 +32,7 @@ spec:
             (up{ {{- $own -}} } == 0
             or absent(up{ {{- $own -}} })
             or panopticon_status_age_seconds{ {{- $own -}} } > 120)
-            unless on () time() - kube_statefulset_created{statefulset={{ quote .Release.Name }},namespace={{ quote .Release.Namespace }}} < 1200
+            unless on () time() - kube_statefulset_created{statefulset={{ quote $name }},namespace={{ quote .Release.Namespace }}} < 1200
           for: 2m
           labels:
             severity: critical

@@ -2,7 +2,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: {{ quote .Release.Name }}
+  name: {{ include "panopticon.fullname" . | quote }}
   labels: {{ include "panopticon.labels" . }}
 data:
   cluster.yaml: {{ toJson .Values.rules }}

@@ -1,19 +1,21 @@
+{{- $name := include "panopticon.fullname" . }}
+{{- $account := include "panopticon.serviceAccount" . | fromJson }}
 {{- $clients := include "panopticon.clients" . | fromJson -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: {{ quote .Release.Name }}
+  name: {{ quote $name }}
   labels: {{ include "panopticon.labels" . }}
 spec:
   replicas: {{ .Values.replicas }}
-  serviceName: {{ quote .Release.Name }}
+  serviceName: {{ quote $name }}
   podManagementPolicy: Parallel
   selector:
     matchLabels: {{ include "panopticon.labels" . }}
   template:
     metadata:
-      labels: {{ merge (include "panopticon.labels" . | fromYaml) (.Values.podLabels | default dict) | toJson }}
-      {{- $annotations := deepCopy (.Values.podAnnotations | default dict) }}
+      labels: {{ merge (include "panopticon.labels" . | fromYaml) (include "panopticon.strings" .Values.podLabels | fromJson) | toJson }}
+      {{- $annotations := include "panopticon.strings" .Values.podAnnotations | fromJson }}
       {{- if $clients }}{{/* A client file is only read at the start. */}}
       {{- $_ := set $annotations "checksum/clients" (toJson $clients | sha256sum) }}
       {{- end }}
@@ -21,12 +23,18 @@ spec:
       annotations: {{ toJson . }}
       {{- end }}
     spec:
-      {{- range $key := list "nodeSelector" "tolerations" "affinity" "topologySpreadConstraints" "priorityClassName" }}
+      {{- with .Values.nodeSelector }}
+      nodeSelector: {{ include "panopticon.strings" . }}
+      {{- end }}
+      {{- range $key := list "tolerations" "affinity" "topologySpreadConstraints" "priorityClassName" }}
       {{- with index $.Values $key }}
       {{ $key }}: {{ toJson . }}
       {{- end }}
       {{- end }}
-      automountServiceAccountToken: false
+      {{- with $account.name }}
+      serviceAccountName: {{ quote . }}
+      {{- end }}
+      automountServiceAccountToken: {{ eq (toString $account.automount) "true" }}
       imagePullSecrets: {{ toJson .Values.imagePullSecrets }}
       # The last address of a name is used only once its lookup has failed, so that must not take long.
       dnsConfig:
@@ -77,14 +85,21 @@ spec:
             {{- end }}
             - --host=0.0.0.0
             - --password-file=/etc/panopticon-login/password
-            - {{ required "set externalUrl to the address of the page" .Values.externalUrl | print "--external-url=" | quote }}
-            - --own-workload={{ .Release.Namespace }}/{{ .Release.Name }}
+            - {{ include "panopticon.externalUrl" . | print "--external-url=" | quote }}
+            - --own-workload={{ .Release.Namespace }}/{{ $name }}
             # Prometheus scrapes the pod by its address, which is in brackets for IPv6.
             - --name=$(POD_IP)
             - --name=[$(POD_IP)]
-            {{- $service := printf "%s.%s" .Release.Name .Release.Namespace }}
-            {{- range list .Release.Name $service (print $service ".svc") (print $service ".svc.cluster.local") }}
+            {{- $service := printf "%s.%s" $name .Release.Namespace }}
+            {{- range list $name $service (print $service ".svc") (print $service ".svc.cluster.local") }}
             - --name={{ . }}
+            {{- end }}
+            {{- if include "panopticon.hasIngress" . }}
+            {{- range .Values.ingress.hosts }}
+            {{- with .host }}
+            - {{ print "--name=" . | quote }}
+            {{- end }}
+            {{- end }}
             {{- end }}
             {{- if $clients.prometheus }}
             - --client=/etc/panopticon-prometheus/client.yaml
@@ -115,13 +130,13 @@ spec:
         - { name: tmp, emptyDir: {} }
         - { name: login, secret: { secretName: {{ include "panopticon.secret" . | quote }} } }
         {{- if .Values.rules }}
-        - { name: rules, configMap: { name: {{ quote .Release.Name }} } }
+        - { name: rules, configMap: { name: {{ quote $name }} } }
         {{- end }}
         {{- range $server, $client := $clients }}
         - name: {{ $server }}-client
           projected:
             sources:
-              - secret: { name: {{ print $.Release.Name "-clients" | quote }}, items: [{ key: {{ $server }}.yaml, path: client.yaml }] }
+              - secret: { name: {{ print $name "-clients" | quote }}, items: [{ key: {{ $server }}.yaml, path: client.yaml }] }
               {{- with $client.secret }}
               - secret: { name: {{ quote . }} }
               {{- end }}

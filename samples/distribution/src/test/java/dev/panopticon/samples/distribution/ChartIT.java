@@ -1,10 +1,15 @@
 package dev.panopticon.samples.distribution;
 
+import static dev.panopticon.samples.distribution.Helm.arguments;
+import static dev.panopticon.samples.distribution.Helm.helm;
+import static dev.panopticon.samples.distribution.Helm.pod;
+import static dev.panopticon.samples.distribution.Helm.render;
+import static dev.panopticon.samples.distribution.Helm.run;
+import static dev.panopticon.samples.distribution.Helm.start;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.testing.Generation;
-import dev.panopticon.testing.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -157,11 +162,11 @@ class ChartIT {
       delimiter = '|',
       textBlock =
           """
-          --set=replica=3 | replica
-          --set=storage.class=fast | class
+          --set=replicas=many | replicas
+          --set=prometheusClient.secret=a | secret
           --set=alertmanagerClient.config.basic_auth.username=a | needs both alertmanager and
-          --api-versions=monitoring.coreos.com/v1 --set=monitoring.labels.a=b | set existingSecret
-          --api-versions=monitoring.coreos.com/v1 --set=existingSecret=a | set monitoring.labels
+          --api-versions=monitoring.coreos.com/v1 --set=monitoring.labels.a=b | helm diff and helmfile, so each sync would change it
+          --api-versions=monitoring.coreos.com/v1 --set=existingSecret=a | helm diff and helmfile: set monitoring.labels
           """)
   void unusableValues_areRefused(String options, String message) throws Exception {
     Process helm = start(helm(), ("template page chart --set=image=x " + options).split(" "));
@@ -216,38 +221,5 @@ class ChartIT {
 
   private static String alerts(YamlTree objects) {
     return objects.at("PrometheusRule", "spec", "groups", 0).toString().replaceAll("`.*?`", "");
-  }
-
-  private static YamlTree pod(YamlTree chart) {
-    return chart.below("StatefulSet", "spec", "template", "spec");
-  }
-
-  private static String arguments(YamlTree chart) {
-    return pod(chart).at("containers", 0, "args").toString();
-  }
-
-  private static YamlTree render(String... settings) throws Exception {
-    Stream<String> fixed =
-        Stream.of("template", "status-page", "chart", "--namespace=monitoring", "--set=image=x");
-    return YamlTree.byKind(
-        run(helm(), Stream.concat(fixed, Stream.of(settings)).toArray(String[]::new)));
-  }
-
-  private static Path helm() {
-    return Programs.requireOfConda("helm", "kubernetes-helm");
-  }
-
-  private static Process start(Path program, String... arguments) throws Exception {
-    return new ProcessBuilder(
-            Stream.concat(Stream.of(program.toString()), Stream.of(arguments)).toList())
-        .redirectErrorStream(true)
-        .start();
-  }
-
-  private static String run(Path program, String... arguments) throws Exception {
-    Process process = start(program, arguments);
-    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-    assertThat(process.waitFor()).as(output).isZero();
-    return output;
   }
 }
