@@ -15,7 +15,7 @@
   <!-- Built and tested with Boot 3. The service in samples/spring-boot tests the same jar with Boot 4. -->
   <properties>
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
-    <spring-boot-4.version>4.1.2</spring-boot-4.version>
+    <spring-boot-4.version>4.2.1</spring-boot-4.version>
     <maven.deploy.skip>false</maven.deploy.skip>
     <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
     <tests.forks>1</tests.forks>

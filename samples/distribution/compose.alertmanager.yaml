@@ -5,7 +5,7 @@ services:
     environment:
       ALERTMANAGER_URL: http://alertmanager:9093
   alertmanager:
-    image: ${ALERTMANAGER_IMAGE:-quay.io/prometheus/alertmanager:v0.28.1}
+    image: ${ALERTMANAGER_IMAGE:-quay.io/prometheus/alertmanager:v0.33.1}
     command: [--config.file=/etc/alertmanager/slack.yml, --storage.path=/alertmanager, --cluster.listen-address=]
     configs:
       - { source: routes, target: /etc/alertmanager/slack.yml }

@@ -13,7 +13,7 @@
   <description>A service whose health endpoint and meters tell whether a cluster works.</description>
 
   <properties>
-    <spring-boot.version>4.1.2</spring-boot.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
   </properties>
 
   <dependencyManagement>

@@ -14,7 +14,7 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <javalin.version>7.2.3</javalin.version>
+    <javalin.version>7.3.0</javalin.version>
     <!-- 2.5.250 and 2.5.252 lose committed rows when the process is killed: see ArchiveTest. -->
     <h2.version>2.4.240</h2.version>
     <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
