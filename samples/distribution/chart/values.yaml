@@ -44,6 +44,8 @@ replicas: 2
 storage:
   size: 5Gi
   className: ""
+# 60% of the memory limit is the heap. A fleet needs about 10 MiB of heap for each cluster of twenty workloads,
+# so 1Gi is for up to 60 such clusters, and 100 need 2Gi. See "Memory" in docs/operate/fleets.md.
 resources:
   requests: { cpu: 100m, memory: 1Gi }
   limits: { memory: 1Gi }
