@@ -99,10 +99,14 @@ public final class FleetText {
     Map<String, Draft> withLabel = new LinkedHashMap<>(drafts);
     withLabel.remove("");
     Map<String, Map<String, Block>> sound =
-        new SoundComponents(withLabel, value -> files.get(value).components()).byCluster();
+        new SoundComponents(
+                withLabel, value -> Objects.requireNonNull(files.get(value)).components())
+            .byCluster();
     List<Single> labelled =
         sound.entrySet().stream()
-            .map(one -> files.get(one.getKey()).withComponents(one.getValue()))
+            .map(
+                one ->
+                    Objects.requireNonNull(files.get(one.getKey())).withComponents(one.getValue()))
             .toList();
     Single model = model(labelled);
     Map<String, Block> settings = model.settings();

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -103,9 +104,11 @@ final class SoundComponents {
     }
     List<String> soundest = byFault.pollFirstEntry().getValue();
     List<Block> models =
-        soundest.stream().flatMap(value -> Stream.ofNullable(all.get(value).get(id))).toList();
+        soundest.stream()
+            .flatMap(value -> Stream.ofNullable(Objects.requireNonNull(all.get(value)).get(id)))
+            .toList();
     for (String value : byFault.values().stream().flatMap(List::stream).toList()) {
-      Map<String, Block> components = all.get(value);
+      Map<String, Block> components = Objects.requireNonNull(all.get(value));
       Block own = components.get(id);
       // A fault that changed nothing must not cost the fleet the sizes of its largest cluster.
       if (own != null && models.stream().anyMatch(own::differsOnlyInSize)) {
