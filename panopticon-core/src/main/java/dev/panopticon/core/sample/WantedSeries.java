@@ -52,7 +52,7 @@ final class WantedSeries {
 
   private boolean hasAllSeriesOf(QueryFacts query) {
     return !query.metrics().isEmpty()
-        && !query.text().contains(TYPE)
+        && query.matchers().stream().noneMatch(matcher -> matcher.label().equals(TYPE))
         && query.metrics().stream()
             .allMatch(name -> byMetric.getOrDefault(name, List.of()).size() > MAX_SELECTORS);
   }
