@@ -140,7 +140,11 @@ public record WorkloadRules(
             templates, questions, tests, clients, named, ratedKinds(components.values())));
   }
 
+  /** On Docker, the templates stay whole, because their checks of cAdvisor rate the discovery. */
   WorkloadRules withOnlyKeysOfTemplates() {
+    if (questions.docker().isPresent()) {
+      return this;
+    }
     return new WorkloadRules(
         templates.stream().map(WorkloadTemplate::withOnlyKeys).toList(),
         questions,
