@@ -82,7 +82,7 @@ class StackCausesTest {
 
     assertThat(why)
         .containsExactly(
-            "db probably explains the fault of pay, because pay may need it (rule: guessed dependency). Write `depends-on: { db: hard }` under pay to confirm that, or `{ db: none }` to rule it out.",
+            "db fails together with pay. They are grouped by a guess: pay may need it (rule: guessed dependency). Write `depends-on: { db: hard }` under pay to confirm that, or `{ db: none }` to rule it out.",
             "pay explains the fault of web, because web depends on it (rule: known dependency).");
 
     assertThat(StatusJson.print(status)).contains(why);

@@ -21,7 +21,7 @@ class FirstStepsTest {
           blackbox | probe_targets: 1 | reachable | probe_success{job="blackbox",instance="https://a.test/in"} 0 | -d module=http_2xx --data-urlencode target=https://a.test/in`
           blackbox | probe_targets: 1 | reachable | probe_success{job="blackbox",instance="https://a.test/?a=1&b=2"} 0 | target='https://a.test/?a=1&b=2'`
           blackbox | probe_targets: 1 | reachable | probe_success{job="blackbox",instance="db:5432",module="tcp"} 0 | module=tcp --data-urlencode target=db:5432`
-          blackbox | probe_targets: 1 | reachable | probe_success{job="blackbox",instance="db:5432"} 0 | module=MODULE
+          blackbox | probe_targets: 1 | reachable | probe_success{job="blackbox",instance="db:5432"} 0 | module=tcp_connect
           traefik | traefik_servers: 1 | certificates | traefik_tls_certs_not_after{job="traefik",instance="a:1",cn="a.test",sans="a.test"} 1 | -connect a.test:443 <
           coredns | coredns_instances: 1 | up | up{job="coredns",instance="a:1"} 0 | get deploy,pods -l k8s-app=kube-dns`
           zookeeper | zookeeper_servers: 1 | up | up{job="zookeeper",instance="zk2:7000"} 0 | nc zk2 2181`

@@ -112,6 +112,16 @@ final class RunbookCommands {
         : Optional.empty();
   }
 
+  /** Returns the module of the blackbox exporter's default configuration that suits an address. */
+  private static String usualModule(String address) {
+    if (address.matches("https?://.*")) {
+      return "http_2xx";
+    }
+    return address.matches("[^/]+:\\d+")
+        ? "tcp_connect"
+        : address.matches("[\\w.-]+") ? "icmp" : "";
+  }
+
   /** Returns the value of a placeholder, or an empty string. */
   private String value(String placeholder, String command) {
     return switch (placeholder) {
@@ -126,9 +136,7 @@ final class RunbookCommands {
       case "HOST" -> host();
       case "TARGET" -> label("target", "instance");
       case "MODULE" ->
-          label("module").isEmpty() && label("target", "instance").matches("https?://.*")
-              ? "http_2xx"
-              : label("module");
+          label("module").isEmpty() ? usualModule(label("target", "instance")) : label("module");
       case "TLS_ADDRESS" -> tlsAddress();
       case "UPSTREAM" -> Addresses.withoutPort(label("to"));
       case "APP", "UNIT" -> label("name");

@@ -385,7 +385,7 @@ enum BlameRule {
     }
   };
 
-  /** Whether a rule guesses, so that its causes are reported as probable. */
+  /** Whether a rule guesses, so that texts do not give what it finds as a cause. */
   private enum Certainty {
     KNOWN,
     GUESS,

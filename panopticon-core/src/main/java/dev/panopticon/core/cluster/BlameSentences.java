@@ -41,14 +41,16 @@ record BlameSentences(Topology topology) {
   }
 
   private String sentence(Link link) {
-    return "%s %s the fault of %s, because %s (rule: %s).%s"
-        .formatted(
-            link.cause().component().id(),
-            link.isGuess() ? "probably explains" : "explains",
-            link.fault().component().id(),
-            link.rule().reason(link.fault()),
-            link.rule().title(),
-            link.isGuess() ? advice(link) : "");
+    String form =
+        link.isGuess()
+            ? "%s fails together with %s. They are grouped by a guess: %s (rule: %s).%s"
+            : "%s explains the fault of %s, because %s (rule: %s).%s";
+    return form.formatted(
+        link.cause().component().id(),
+        link.fault().component().id(),
+        link.rule().reason(link.fault()),
+        link.rule().title(),
+        link.isGuess() ? advice(link) : "");
   }
 
   private String advice(Link link) {

@@ -240,6 +240,39 @@ public final class Cause {
         .min(Comparator.naturalOrder());
   }
 
+  /**
+   * Returns the title of a page: what users suffer, followed by the broken part. An example is
+   * {@code 24 % of the requests to shop fail; PostgreSQL has no primary.} If the connection is only
+   * {@linkplain LinkKind#GUESSED guessed}, the part is said to fail at the same time. If nobody is
+   * hurt yet, or only the broken part itself, this is the {@link #sentence()}.
+   */
+  public String title() {
+    Set<String> ids = new HashSet<>(components());
+    ids.addAll(affected());
+    Harm harm = isSource() ? null : Harm.among(ids, status).orElse(null);
+    if (harm == null || (!isNodes() && harm.id().equals(id()))) {
+      return sentence();
+    }
+    LinkSentences links = sentences.links();
+    List<RootCause> guesses = new ArrayList<>(links.guesses(harm.component()));
+    if (!isNodes() && guesses.remove(root())) {
+      guesses.add(0, root());
+      return sentences.describe(harm) + "; " + links.beside(harm.component(), guesses);
+    }
+    return sentences.describe(harm) + "; " + (isNodes() ? sentence() : links.fault().apply(root()));
+  }
+
+  /**
+   * Returns the ids of the other components that suffer from it, without those for which that is
+   * only {@linkplain LinkKind#GUESSED guessed}.
+   *
+   * @hidden
+   */
+  public List<String> surelyAffected() {
+    List<String> ids = roots.stream().map(RootCause::id).toList();
+    return affected().stream().filter(other -> !sentences.links().isGuess(ids, other)).toList();
+  }
+
   /** Returns a sentence on what broke and where. */
   public String sentence() {
     if (!isNodes()) {
@@ -348,7 +381,7 @@ public final class Cause {
         isNodes()
             ? affected()
             : Stream.concat(components().stream().skip(1), affected().stream()).toList();
-    return others.isEmpty() ? "" : "This affects %s.".formatted(Text.list(others, MAX_NAMED));
+    return sentences.links().effects(roots.stream().map(RootCause::id).toList(), others, MAX_NAMED);
   }
 
   /**

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.StringJoiner;
+import java.util.function.Predicate;
 
 /**
  * The text that explains a cluster's status, from root causes down to single numbers. It omits
@@ -79,9 +80,7 @@ final class ClusterExplanation {
 
   private void rootCause(RootCause cause) {
     String propagation =
-        cause.takesDown().isEmpty()
-            ? ""
-            : ", affects " + ComponentReasons.abbreviatedList(cause.takesDown());
+        linked(cause.takesDown(), other -> isGuess(cause.id(), other), ", affects ");
     Optional<ComponentStatus> root = status.component(cause.id());
     String state =
         root.filter(ComponentStatus::isBlamedForEndedFault)
@@ -121,11 +120,23 @@ final class ClusterExplanation {
   /**
    * Names the causes of a component with failing symptoms, which its dependencies need not show.
    */
-  private static String causesOfSymptoms(ComponentStatus component) {
+  private String causesOfSymptoms(ComponentStatus component) {
+    String id = component.component().id();
     return component.troubled().stream().noneMatch(check -> check.check().isSymptom())
         ? ""
-        : (component.isExplainedByGuess() ? ", probably because of " : " because of ")
-            + ComponentReasons.abbreviatedList(component.explainedBy());
+        : linked(component.explainedBy(), root -> isGuess(root, id), " because of ");
+  }
+
+  private boolean isGuess(String root, String component) {
+    return status.diagnosis().isGuess(root, component);
+  }
+
+  /** Lists the components with a known link after some words, and then the guessed ones. */
+  private static String linked(List<String> ids, Predicate<String> isGuess, String words) {
+    List<String> known = ids.stream().filter(isGuess.negate()).toList();
+    List<String> guessed = ids.stream().filter(isGuess).toList();
+    return (known.isEmpty() ? "" : words + ComponentReasons.abbreviatedList(known))
+        + (guessed.isEmpty() ? "" : ", failing with " + ComponentReasons.abbreviatedList(guessed));
   }
 
   /** Writes the failing checks. Those that fail in the same way share a line. */

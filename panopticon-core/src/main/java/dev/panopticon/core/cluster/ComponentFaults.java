@@ -5,6 +5,7 @@ import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.CheckClauses;
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.ProbeSteps;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.evidence.Signs;
@@ -15,9 +16,11 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -46,7 +49,7 @@ final class ComponentFaults {
    *
    * @param name the name of the component in a sentence
    * @param rating the rating to explain
-   * @param hurtsOthers whether it explains faults of other components
+   * @param isOnLiveMachine whether something else answers on the machine of a voter
    * @param ownPart leaves out the voters of a check whose failures belong to other components
    * @param around returns the clauses about other components that follow a symptom
    */
@@ -54,7 +57,7 @@ final class ComponentFaults {
       ComponentStatus status,
       String name,
       Rating rating,
-      boolean hurtsOthers,
+      Predicate<VoterStatus> isOnLiveMachine,
       Unmeasured unmeasured,
       UnaryOperator<CheckStatus> ownPart,
       Function<CheckStatus, String> around) {
@@ -63,7 +66,7 @@ final class ComponentFaults {
     this.unmeasured = unmeasured;
     this.name = name;
     this.rating = rating;
-    this.clauses = new CheckClauses(name, hurtsOthers, status.component().position());
+    this.clauses = new CheckClauses(name, isOnLiveMachine, status.component().position());
     this.failing =
         status.troubled().stream()
             .map(check -> isHeldSinceGap(check, rating) ? check.measured() : check)
@@ -110,14 +113,28 @@ final class ComponentFaults {
 
   /** Returns the fault that decides the rating. */
   String main() {
-    return decidingFault()
-        + status.reason().map(reason -> "; " + reason.fault()).orElse("")
+    return capitalized(decidingFault(/* isBrief= */ false)) + reason() + surroundings();
+  }
+
+  /** Returns that fault as a clause, without the hints for finding its cause. */
+  String brief() {
+    return decidingFault(/* isBrief= */ true) + reason() + surroundings();
+  }
+
+  /** Describes one symptom, as the start of a sentence. */
+  String symptom(CheckStatus check) {
+    return capitalized(
+        ProbeSteps.describe(check.measured(), status.snapshot())
+            .orElseGet(() -> clauses.of(check)));
+  }
+
+  private String reason() {
+    return status.reason().map(reason -> "; " + reason.fault()).orElse("")
         + status
             .failingHost()
             .filter(host -> !host.split("\\.", -1)[0].equals(status.component().id()))
             .map("; its calls to %s fail"::formatted)
-            .orElse("")
-        + surroundings();
+            .orElse("");
   }
 
   private String surroundings() {
@@ -129,19 +146,19 @@ final class ComponentFaults {
         .orElse("");
   }
 
-  private String decidingFault() {
+  private String decidingFault(boolean isBrief) {
     if (status.isBlamedForEndedFault()) {
       return failing.stream()
           .filter(check -> !CheckClauses.hasImproved(check))
           .findFirst()
           .map(
               check ->
-                  capitalized(clauses.of(check)) + "; the effects of an earlier fault also last")
+                  clauses.of(check) + "; what failed with its earlier fault has not recovered yet")
           .orElseGet(
               () ->
                   (status.reason().isPresent()
                           ? "%s has not recovered"
-                          : "The fault of %s has ended, but its effects have not yet")
+                          : "%s has recovered, but what failed with it has not yet")
                       .formatted(name));
     }
     if ((failing.isEmpty() || rating.isWorseThan(failing.get(0).rating()))
@@ -159,32 +176,56 @@ final class ComponentFaults {
     }
     CheckStatus first = failing.get(0);
     if (CheckClauses.hasImproved(first)) {
-      return capitalized(clauses.ofImproved(first, status.failedInstances(first)));
+      return clauses.ofImproved(first, status.failedInstances(first));
     }
     if (first.measured().isBlind()) {
-      return capitalized(first.measured().reason());
+      return first.measured().reason();
     }
     Optional<String> probes = ProbeSteps.describe(first, status.snapshot());
     if (probes.isPresent()) {
-      return capitalized(probes.get())
-          + (status.explainedBy().isEmpty() && status.reason().isEmpty() && surroundings().isEmpty()
+      return probes.get()
+          + (!isBrief
+                  && status.explainedBy().isEmpty()
+                  && status.reason().isEmpty()
+                  && surroundings().isEmpty()
               ? "; the reason is not known"
               : "");
     }
     if (liveness.isEmpty() && isOfWholeService(first)) {
-      return capitalized(clauses.of(first)) + origin();
+      return clauses.of(first) + failingSites() + (isBrief ? "" : origin());
     }
     if (liveness.isEmpty() || first.votes().isEmpty()) {
-      return capitalized(clauses.of(first)) + CheckClauses.reserve(first);
+      return clauses.of(first) + CheckClauses.reserve(first);
+    }
+    if (mayFollowFromLoss(first)) {
+      return clauses.of(liveness.get()) + "; " + clauses.of(first);
     }
     if (rank(first) == 0
         || (rank(first) == 1 && !isOnlyInstanceDown(liveness.get()))
         || (rank(first) == 4 && !Signs.isAllDown(liveness.get()))) {
-      return capitalized(clauses.of(first))
+      return clauses.of(first)
           + (Signs.provesFault(first) ? "; " : ": ")
           + clauses.goneClause(liveness.get());
     }
-    return capitalized(clauses.of(liveness.get())) + CheckClauses.reserve(first);
+    return clauses.of(liveness.get()) + CheckClauses.reserve(first);
+  }
+
+  /** Damage on the other instances, such as broken replication, often follows from a dead one. */
+  private boolean mayFollowFromLoss(CheckStatus damage) {
+    if (rank(damage) != 0 || !CheckClauses.isOfNodes(damage)) {
+      return false;
+    }
+    List<String> dead =
+        liveness
+            .filter(check -> check.check().exporter().orElse(null) == ExporterSignal.CONNECTION)
+            .stream()
+            .flatMap(ComponentFaults::failingVoters)
+            .toList();
+    return !dead.isEmpty() && failingVoters(damage.measured()).noneMatch(dead::contains);
+  }
+
+  private static Stream<String> failingVoters(CheckStatus check) {
+    return check.voters().stream().filter(VoterStatus::provesFault).map(VoterStatus::voter);
   }
 
   /** That a single server is down says more than what follows from it, such as a missing leader. */
@@ -195,10 +236,21 @@ final class ComponentFaults {
         && CheckClauses.isOfNodes(liveness);
   }
 
+  /** Users know the sites of a proxy, but not the name of what counts their requests. */
+  private String failingSites() {
+    List<String> sites =
+        status.checks().stream()
+            .map(CheckStatus::measured)
+            .filter(any -> status.component().position().kind() == Kind.PROXY)
+            .filter(check -> Signs.countsFailures(check.check()))
+            .filter(check -> check.check().voters().by().equals(List.of("route")))
+            .flatMap(ComponentFaults::failingVoters)
+            .toList();
+    return sites.isEmpty() ? "" : "; it is worst for " + Text.list(sites, MAX_NAMED);
+  }
+
   /**
-   * Says where to look for the cause of a symptom, which by itself names none. The evidence against
-   * the service itself is that some instances fail while others, with the same dependencies, work,
-   * or that it was just changed.
+   * Says where a symptom shows, and what is not measured around it. By itself, it names no cause.
    */
   private String origin() {
     Set<String> bad = new LinkedHashSet<>();
@@ -212,7 +264,7 @@ final class ComponentFaults {
         .forEach(voter -> (voter.provesFault() ? bad : working).add(voter.displayName()));
     working.removeAll(bad);
     if (!bad.isEmpty() && !working.isEmpty()) {
-      return "; only %s %s, so suspect the service there"
+      return "; only %s %s"
           .formatted(Text.and(List.copyOf(bad)), Text.plural(bad.size(), "fails", "fail"));
     }
     List<String> needed =
@@ -223,21 +275,16 @@ final class ComponentFaults {
     String failingOnes =
         Text.plural(bad.size(), "; the failing instance is ", "; the failing instances are ");
     String where = bad.isEmpty() ? "" : failingOnes + Text.and(List.copyOf(bad));
-    Optional<RecentChange> change = status.change().filter(RecentChange::isDeliberate);
-    if (change.isPresent()) {
-      boolean isOwn = change.get().component().equals(status.component().id());
-      return (isOwn && status.explainedBy().isEmpty())
-          ? where + "; suspect the service itself"
-          : where;
-    }
-    if (status.failingHost().isPresent() || status.reason().isPresent()) {
+    if (status.change().filter(RecentChange::isDeliberate).isPresent()
+        || status.failingHost().isPresent()
+        || status.reason().isPresent()) {
       return where;
     }
     List<String> unseen = unmeasured.calleesOf(status.component());
     if (!unseen.isEmpty() && status.explainedBy().isEmpty()) {
       return where
-          + "; it may only pass on a fault of %s, whose requests are not measured"
-              .formatted(Text.list(unseen, MAX_NAMED, " or ", " or "));
+          + "; the requests of %s are not measured"
+              .formatted(Text.list(unseen, MAX_NAMED, " and ", " and "));
     }
     return !unmeasured.mayHideCause(needed) || !status.explainedBy().isEmpty()
         ? where
@@ -254,7 +301,7 @@ final class ComponentFaults {
         .filter(check -> !Signs.isLiveness(check.check()))
         .filter(check -> Signs.provesFault(check) || check.isRejected())
         .map(check -> capitalized(clauses.of(check)))
-        .filter(text -> !main.startsWith(text))
+        .filter(text -> !main.toLowerCase(Locale.ROOT).contains(text.toLowerCase(Locale.ROOT)))
         .distinct()
         .toList();
   }
@@ -282,8 +329,9 @@ final class ComponentFaults {
         .anyMatch(one -> one.isRejected() && one.check().meaning() != Meaning.DISCOVERY)) {
       return "First: correct the query in the rule file.";
     }
-    if (liveness.isPresent() && checks.stream().noneMatch(check -> rank(check) == 0)) {
-      checks.removeIf(check -> rank(check) == 5);
+    if (liveness.isPresent()
+        && checks.stream().noneMatch(check -> rank(check) == 0 && !mayFollowFromLoss(check))) {
+      checks.removeIf(check -> rank(check) == 5 || mayFollowFromLoss(check));
       checks.addAll(0, failing.stream().filter(check -> Signs.isLiveness(check.check())).toList());
       checks.add(0, liveness.get());
     }

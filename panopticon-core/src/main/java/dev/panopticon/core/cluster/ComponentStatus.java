@@ -196,6 +196,23 @@ public final class ComponentStatus {
     return evaluator.diagnosis().isGuess(component.id());
   }
 
+  /**
+   * Returns how it is known that the {@linkplain #explainedBy() root causes} explain this
+   * component's faults; empty if it has no such causes.
+   */
+  public Optional<LinkKind> link() {
+    if (explainedBy().isEmpty()) {
+      return Optional.empty();
+    }
+    if (isExplainedByGuess()) {
+      return Optional.of(LinkKind.GUESSED);
+    }
+    return Optional.of(
+        evaluator.diagnosis().followsDependency(component.id())
+            ? LinkKind.WRITTEN
+            : LinkKind.MEASURED);
+  }
+
   /** Returns the status of each check, in the order of {@link Component#checks()}. */
   public List<CheckStatus> checks() {
     return checks;

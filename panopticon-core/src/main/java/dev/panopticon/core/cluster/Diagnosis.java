@@ -159,6 +159,32 @@ final class Diagnosis {
                         .allMatch(root -> inEffect.isGuess(root, fault)));
   }
 
+  /** Returns whether a root cause explains a fault of another component only by a guess. */
+  boolean isGuess(String cause, String component) {
+    return !cause.equals(component)
+        && faults.getOrDefault(component, List.of()).stream()
+            .anyMatch(
+                fault -> {
+                  List<Trouble> own =
+                      inEffect.rootsOf(fault).stream()
+                          .filter(root -> root.causeId().equals(cause))
+                          .toList();
+                  return !own.isEmpty()
+                      && own.stream().allMatch(root -> inEffect.isGuess(root, fault));
+                });
+  }
+
+  /** Returns whether a dependency in the rules explains a fault of a component. */
+  boolean followsDependency(String component) {
+    return faults.getOrDefault(component, List.of()).stream()
+        .anyMatch(
+            fault ->
+                inEffect.graph.isExplainedBy(BlameRule.KNOWN_DEPENDENCY, fault)
+                    || inEffect.graph.isExplainedBy(BlameRule.UNSEEN_DEPENDENCY, fault)
+                    || (inEffect.graph.isExplainedBy(BlameRule.REPAIRED_CAUSE, fault)
+                        && !fault.component().position().isEntrance()));
+  }
+
   /** Returns the history with the causes that were found now. Unanswered checks keep theirs. */
   List<Fault> history() {
     Map<String, Fault> next = new LinkedHashMap<>(history);

@@ -93,7 +93,7 @@ final class ProxyBackends {
       // A host that leads to no known service has only the checks of its proxy and its probe.
       return position.proxies().size() > 1
               && proxy.component().checks().stream().allMatch(position::isOfProxy)
-          ? "; its proxy runs, so suspect the service behind it"
+          ? "; its proxy runs"
           : "";
     }
     if (position.kind() != Kind.PROXY

@@ -118,9 +118,9 @@ final class RootCauseFinder {
             .toList();
     List<String> reasons = new ArrayList<>();
     if (root.isRecovering()) {
-      reasons.add("recovering: its fault has ended, but the effects have not");
+      reasons.add("recovering: its fault has ended, but what failed with it has not recovered");
     } else if (root.isBlamedForEndedFault()) {
-      reasons.add("the effects of an earlier fault still last");
+      reasons.add("what failed with its earlier fault has not recovered");
     }
     if (diagnosis.decidingFaults(id).stream().anyMatch(Trouble::isUnseen)) {
       reasons.add(

@@ -55,14 +55,10 @@ public final class StatusSummary {
   /** The number of components that have each title. */
   private final Map<String, Integer> titles = new HashMap<>();
 
-  /** The ids of the root causes that explain faults of other components. */
-  private final Set<String> explaining = new HashSet<>();
-
   private record Symptom(ComponentStatus component, CheckStatus check) {}
 
   private StatusSummary(ClusterStatus status) {
     this.status = status;
-    status.components().forEach(one -> explaining.addAll(one.explainedBy()));
     for (Component component : status.cluster().components()) {
       titles.merge(component.about().title(), 1, Integer::sum);
     }
@@ -201,41 +197,39 @@ public final class StatusSummary {
 
   /**
    * Returns a description of the effects of a root cause on other components, such as {@code This
-   * probably explains the failed requests of shop.} The text says "probably" if the connection
-   * rests on a guessed dependency ({@link Impact#maybe()}). The result is empty if no other
-   * component is affected.
+   * explains the failed requests of shop.} If the connection is only {@linkplain LinkKind#GUESSED
+   * guessed}, the text is {@code Also failing: shop.} The result is empty if no other component is
+   * affected.
    */
   public String effects(RootCause cause) {
-    List<ComponentStatus> certain = new ArrayList<>();
-    List<ComponentStatus> guessed = new ArrayList<>();
-    List<String> affected = new ArrayList<>();
-    for (String id : cause.takesDown()) {
-      ComponentStatus other = status.component(id).orElseThrow();
-      if (other.explainedBy().contains(cause.id())) {
-        (other.isExplainedByGuess() ? guessed : certain).add(other);
-      } else {
-        affected.add(id);
-      }
-    }
-    List<String> clauses = new ArrayList<>();
-    if (!certain.isEmpty()) {
-      clauses.add("explains " + faultsOf(certain));
-    }
-    if (!guessed.isEmpty()) {
-      clauses.add("probably explains " + faultsOf(guessed));
-    }
-    if (!affected.isEmpty()) {
-      clauses.add("affects " + Text.and(affected));
-    }
-    return clauses.isEmpty() ? "" : sentence("This " + String.join(", and ", clauses));
+    return links().effects(List.of(cause.id()), cause.takesDown(), 0);
   }
 
-  private static String faultsOf(List<ComponentStatus> components) {
-    boolean areRequests =
-        components.stream()
-            .allMatch(one -> one.troubled().stream().anyMatch(StatusSummary::countsFailures));
-    return (areRequests ? "the failed requests of " : "the faults of ")
-        + Text.and(components.stream().map(one -> one.component().id()).toList());
+  /**
+   * Returns what is known about the causes of a component's faults, such as {@code Because of db.}
+   * If the connection is only {@linkplain LinkKind#GUESSED guessed}, the text says what else fails,
+   * and since when. The result is empty if no other component explains its faults.
+   */
+  public String causes(ComponentStatus component) {
+    return links().causes(component);
+  }
+
+  LinkSentences links() {
+    return new LinkSentences(status, root -> sentence(brief(root)));
+  }
+
+  /** Returns a fault to follow a semicolon or a colon, without what surrounds it. */
+  String brief(RootCause cause) {
+    return faults(cause).map(ComponentFaults::brief).orElseGet(() -> fault(cause));
+  }
+
+  /** Returns what users suffer, as the start of a sentence. */
+  String describe(Harm harm) {
+    ComponentStatus component = harm.component();
+    return Text.visible(
+        failedShare(harm.check())
+            .map(share -> "%s %% of the requests to %s fail".formatted(share, harm.id()))
+            .orElseGet(() -> faults(component, harm.check().rating()).symptom(harm.check())));
   }
 
   /** Names the working components that nothing else depends on. A probe only measures them. */
@@ -327,7 +321,7 @@ public final class StatusSummary {
                 prefix
                     + new CheckClauses(
                             name(symptom.component().component()),
-                            explaining.contains(id),
+                            this::isOnLiveMachine,
                             symptom.component().component().position())
                         .of(check));
   }
@@ -340,14 +334,14 @@ public final class StatusSummary {
         .anyMatch(VoterStatus::provesWork);
   }
 
-  private static boolean countsFailures(CheckStatus check) {
+  static boolean countsFailures(CheckStatus check) {
     return check.check().isSymptom()
         && check.check().unit().filter(unit -> unit.name().equals("ratio")).isPresent()
         && FAILED_REQUESTS.matcher(check.check().about().title()).matches();
   }
 
   /** Returns the percentage of failed requests, if one number stands for the whole component. */
-  private static Optional<String> failedShare(CheckStatus check) {
+  static Optional<String> failedShare(CheckStatus check) {
     if (!countsFailures(check) || !check.check().voters().by().isEmpty()) {
       return Optional.empty();
     }
@@ -375,17 +369,20 @@ public final class StatusSummary {
   }
 
   private ComponentFaults faults(ComponentStatus component, Rating rating) {
-    String id = component.component().id();
     return new ComponentFaults(
         component,
         name(component.component()),
         rating,
-        explaining.contains(id),
+        this::isOnLiveMachine,
         new Unmeasured(status),
         check -> ProxyBackends.ownPart(check, component, status),
         symptom ->
             ProxyBackends.whoFails(symptom, component, status)
-                + new StoppedContainers(status).clause(component, symptom));
+                + new NearbyFaults(status).clause(component, symptom));
+  }
+
+  private boolean isOnLiveMachine(VoterStatus voter) {
+    return status.nodes().answering().contains(status.nodes().of(voter));
   }
 
   /** Returns the title, followed by the id unless the title alone identifies the component. */

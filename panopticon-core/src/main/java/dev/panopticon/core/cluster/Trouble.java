@@ -143,7 +143,7 @@ record Trouble(
 
   /** Returns whether a service of Docker has no container on some machine in this round. */
   boolean hasStoppedContainers() {
-    return check != null && !StoppedContainers.machines(check).isEmpty();
+    return check != null && !NearbyFaults.machinesWithoutContainers(check).isEmpty();
   }
 
   /** Returns whether requests or probes fail in this round. */

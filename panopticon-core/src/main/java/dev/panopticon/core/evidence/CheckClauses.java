@@ -18,20 +18,20 @@ import java.util.function.Predicate;
 public final class CheckClauses {
 
   private final String name;
-  private final boolean hurtsOthers;
+  private final Predicate<VoterStatus> isOnLiveMachine;
   private final Position position;
 
   /**
    * Prepares the clauses.
    *
    * @param name the name of the component in a sentence
-   * @param hurtsOthers whether it explains faults of other components
+   * @param isOnLiveMachine whether something else answers on the machine of a voter
    * @param position says which checks come from its proxies
    */
-  public CheckClauses(String name, boolean hurtsOthers, Position position) {
+  public CheckClauses(String name, Predicate<VoterStatus> isOnLiveMachine, Position position) {
     this.position = position;
     this.name = name;
-    this.hurtsOthers = hurtsOthers;
+    this.isOnLiveMachine = isOnLiveMachine;
   }
 
   /** Returns whether only a hold time keeps a check from being healthy. */
@@ -90,7 +90,7 @@ public final class CheckClauses {
     }
     Votes votes = Signs.votes(check);
     if (check.check().meaning() == Meaning.DISCOVERY && votes.usable() == 0) {
-      return "no workload is listed, so kube-state-metrics is probably down";
+      return "kube-state-metrics lists no workload";
     }
     boolean isExact = check.check().combination() instanceof Combination.Exactly;
     List<VoterStatus> bad = voters(check, vote -> vote != Vote.HEALTHY && vote != Vote.SILENT);
@@ -139,9 +139,6 @@ public final class CheckClauses {
   private String noAnswer(CheckStatus check) {
     List<String> names = names(voters(check, vote -> vote != Vote.HEALTHY));
     Votes votes = Signs.votes(check);
-    if (isProbablyDown(check)) {
-      return name + probablyDown(check);
-    }
     String who =
         Signs.isScrape(check.check()) && !names.isEmpty() ? "the exporter of " + name : name;
     if (names.size() < gone(check)) {
@@ -156,28 +153,8 @@ public final class CheckClauses {
             : "");
   }
 
-  /** A silent exporter may be the only fault, unless other components fail as well. */
-  private boolean isProbablyDown(CheckStatus check) {
-    return hurtsOthers
-        && Signs.isScrape(check.check())
-        && voters(check, vote -> vote != Vote.HEALTHY).size() == gone(check);
-  }
-
-  private static String probablyDown(CheckStatus check) {
-    List<String> names = names(voters(check, vote -> vote != Vote.HEALTHY));
-    String silence =
-        Text.plural(gone(check), "its exporter does not answer", "its exporters do not answer");
-    return " is probably down or stuck"
-        + (names.stream().anyMatch(PodNames::isOfExporter)
-            ? ", because " + silence + on(check, names)
-            : on(check, names) + ", where " + silence);
-  }
-
   /** Says which instances do not answer, to follow another clause about the component. */
   public String goneClause(CheckStatus check) {
-    if (isProbablyDown(check)) {
-      return "it" + probablyDown(check);
-    }
     List<String> names = names(voters(check, vote -> vote != Vote.HEALTHY));
     int gone = gone(check);
     List<String> distinct = names.stream().distinct().toList();
@@ -189,6 +166,9 @@ public final class CheckClauses {
       who = Text.plural(distinct.size(), "the exporter on ", "the exporters on ") + who;
     } else if (check.check().exporter().isPresent() && PodNames.isOfExporter(who)) {
       return who + " cannot reach it";
+    } else if (check.check().voters().by().equals(List.of("host"))
+        && voters(check, vote -> vote != Vote.HEALTHY).stream().anyMatch(isOnLiveMachine)) {
+      return "it does not answer on " + who;
     }
     return who
         + Text.plural(isCounted ? gone : distinct.size(), " does not answer", " do not answer");

@@ -90,10 +90,10 @@ public final class ProbeSteps {
       // DNS, TCP and gRPC probes have no HTTP status, and may have got a wrong answer.
       return "";
     }
-    // The exporter gives the same samples for a rejected certificate as for a refused connection.
+    // The exporter gives the same samples for each of these.
     return address.startsWith("https:")
-        ? " at the connection or its certificate, before any answer"
-        : " at the connection, before any answer";
+        ? " before any answer (no connection, a timeout or a rejected certificate)"
+        : " before any answer (no connection or a timeout)";
   }
 
   private static Map<String, Double> byAddress(Answer answer) {

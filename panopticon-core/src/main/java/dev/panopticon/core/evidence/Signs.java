@@ -85,6 +85,11 @@ public final class Signs {
     return check.meaning() == Meaning.PODS && reads(check, "container_last_seen");
   }
 
+  /** Returns whether a check rates the state of units of systemd. */
+  public static boolean isOfUnits(Check check) {
+    return reads(check, "node_systemd_unit_state");
+  }
+
   /** Returns whether a check rates if containers run or are healthy now, whatever its ranges. */
   public static boolean isStateOfContainers(Check check) {
     return isOfContainers(check) || reads(check, "container_health_state");

@@ -335,7 +335,7 @@ class BlameTest {
   }
 
   @Test
-  void explain_namesStartAndProbableCause() {
+  void explain_namesStartAndWhatFailsTogether() {
     BlameScene scene = scene("app: db maybe; db");
     scene.play("30 > 60 db/disk critical");
     ClusterStatus status = scene.set("app/errors critical").step(BlameScene.INTERVAL);
@@ -344,8 +344,8 @@ class BlameTest {
     assertThat(status.explain().lines().filter(line -> !line.startsWith(" ")))
         .containsExactly(
             "critical: test",
-            "root cause: db is critical, affects app (since 2026-01-01T12:00:30Z)",
-            "masked: app is critical, probably because of db");
+            "root cause: db is critical, failing with app (since 2026-01-01T12:00:30Z)",
+            "masked: app is critical, failing with db");
   }
 
   @Test

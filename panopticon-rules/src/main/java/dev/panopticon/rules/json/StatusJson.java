@@ -153,6 +153,7 @@ public final class StatusJson {
     if (!explainedBy.isEmpty()) {
       texts("explainedBy", explainedBy);
     }
+    status.link().ifPresent(link -> json.writeStringProperty("link", link.word()));
     flag("guess", status.isExplainedByGuess());
   }
 

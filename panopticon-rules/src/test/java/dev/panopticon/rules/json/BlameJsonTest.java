@@ -71,8 +71,17 @@ class BlameJsonTest {
               assertThat(cause.get("id").asString()).isEqualTo("redis");
               assertThat(cause.get("kind").asString()).isEqualTo("component");
               assertThat(cause.get("affected").toString()).isEqualTo("[\"shop\"]");
-              assertThat(cause.get("sentence").asString()).startsWith("redis is probably down");
+              assertThat(cause.get("sentence").asString())
+                  .startsWith("No answer from the exporter of redis");
             });
+  }
+
+  @Test
+  void status_explainedComponent_hasTheKindOfItsLink() {
+    String json = StatusJson.print(step(TrackerState.empty(), 0, 0, 1).status());
+
+    assertThat(JsonMapper.shared().readTree(json).findValuesAsString("link"))
+        .containsExactly("guessed");
   }
 
   @Test

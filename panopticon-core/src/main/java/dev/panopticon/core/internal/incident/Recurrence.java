@@ -34,14 +34,23 @@ public final class Recurrence {
   public static String sentence(List<Failure> failures) {
     return failures.stream()
         .filter(Failure::lasts)
-        .map(one -> one.history().pages().size())
-        .filter(pages -> pages > 0)
-        .max(Comparator.naturalOrder())
-        .map(
-            pages ->
-                "The same failure has paged %s before in the last %d hours."
-                    .formatted(pages == 1 ? "once" : pages + " times", Times.REMEMBERED.toHours()))
+        .filter(one -> !one.history().pages().isEmpty())
+        .max(Comparator.comparing(one -> one.history().pages().size()))
+        .map(Recurrence::sentence)
         .orElse("");
+  }
+
+  /** Only the check is known to be the same. Each page may have been about another fault. */
+  private static String sentence(Failure failure) {
+    Failure.Place place = failure.place();
+    int pages = failure.history().pages().size();
+    return "%s has been part of %s in the last %d hours."
+        .formatted(
+            place.check().isEmpty()
+                ? place.component()
+                : "The check %s/%s".formatted(place.component(), place.check()),
+            pages == 1 ? "one other page" : pages + " other pages",
+            Times.REMEMBERED.toHours());
   }
 
   /** Returns whether an incident is over, and a healthy round would forget nothing of it. */

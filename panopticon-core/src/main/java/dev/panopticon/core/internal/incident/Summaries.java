@@ -103,16 +103,22 @@ public final class Summaries {
             .findFirst()
             .or(() -> blame.cause(place.component()).filter(any -> !blame.isSymptom(place)));
     if (cause.isPresent()) {
-      return Stream.of(cause.get().sentence(), cause.get().change(), cause.get().effects())
+      String title = cause.get().title();
+      boolean namesHarm = !title.equals(cause.get().sentence());
+      return Stream.of(title, cause.get().change(), namesHarm ? "" : cause.get().effects())
           .filter(text -> !text.isEmpty())
           .collect(Collectors.joining(" "));
     }
+    StatusSummary sentences = StatusSummary.of(round.status);
     String fault =
         place.check().isEmpty()
             ? "%s is %s.".formatted(place.component(), leader.severity.word())
-            : StatusSummary.of(round.status)
-                .fault(new RootCause(place.component(), leader.severity, List.of(), List.of()));
-    String because = blame.facts(place).isEmpty() ? " Probably because of " : " Because of ";
-    return blame.isSymptom(place) ? fault + because + Text.and(blame.roots(place)) + "." : fault;
+            : sentences.fault(
+                new RootCause(place.component(), leader.severity, List.of(), List.of()));
+    String causes =
+        place.check().isEmpty()
+            ? "Because of " + Text.and(blame.roots(place)) + "."
+            : round.status.component(place.component()).map(sentences::causes).orElse("");
+    return blame.isSymptom(place) ? (fault + " " + causes).strip() : fault;
   }
 }

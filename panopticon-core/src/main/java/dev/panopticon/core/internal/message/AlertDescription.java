@@ -2,7 +2,9 @@ package dev.panopticon.core.internal.message;
 
 import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
-import dev.panopticon.core.cluster.ComponentStatus;
+import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.internal.text.OneLine;
 import dev.panopticon.core.internal.text.Text;
 import java.util.List;
@@ -13,7 +15,7 @@ import java.util.stream.Stream;
  * The message for a person who was just woken, with one line for each part that is known.
  *
  * @param fault what broke, and why
- * @param impact whom it hurts
+ * @param impact whom it is known to hurt
  * @param change what changed before
  * @param firstStep the first command, or a link to the runbook
  */
@@ -29,34 +31,29 @@ record AlertDescription(String fault, String impact, String change, String first
     return new AlertDescription(fault, impact(fault, cause, status), cause.change(), firstStep);
   }
 
-  /** Proxies and probes only report the harm, so they are named only if no service shows it. */
-  private static String impact(String fault, Cause cause, ClusterStatus status) {
+  private static String impact(String title, Cause cause, ClusterStatus status) {
+    List<String> known = cause.surelyAffected();
     List<String> harmed = cause.harmed();
     if (harmed.isEmpty()) {
-      return cause.effects();
+      return known.isEmpty() ? "" : cause.effects();
     }
-    String users = cause.users().replaceFirst("^users are affected: ", "");
     List<String> services =
-        Stream.concat(harmed.stream(), cause.affected().stream())
+        Stream.concat(harmed.stream(), known.stream())
             .distinct()
-            .filter(id -> !status.cluster().component(id).orElseThrow().position().isEntrance())
+            .filter(id -> known.contains(id) || cause.components().contains(id))
+            .filter(id -> hasUsers(status.cluster().component(id).orElseThrow(), harmed))
             .toList();
-    boolean isGuess =
-        services.stream()
-            .flatMap(id -> status.component(id).stream())
-            .anyMatch(ComponentStatus::isExplainedByGuess);
-    String list =
-        services.isEmpty()
-            ? ""
-            : "This %s the users of %s."
-                .formatted(isGuess ? "probably affects" : "affects", Text.and(services));
-    // The fault of a service is often what its users get, and a single effect needs no list.
-    if (cause.components().containsAll(harmed) || fault.contains(users)) {
-      return list;
-    }
-    return services.isEmpty() || services.equals(harmed.subList(0, 1))
-        ? users + "."
-        : users + ". " + list;
+    boolean isSaid = services.size() == 1 && !title.equals(cause.sentence());
+    return services.isEmpty() || isSaid
+        ? ""
+        : "This affects the users of %s.".formatted(Text.and(services));
+  }
+
+  /** Proxies and probes only report the harm, and nobody uses a store or a platform directly. */
+  private static boolean hasUsers(Component component, List<String> harmed) {
+    Position position = component.position();
+    return position.kind() == Kind.SERVICE
+        || (!position.isEntrance() && harmed.contains(component.id()));
   }
 
   String text() {

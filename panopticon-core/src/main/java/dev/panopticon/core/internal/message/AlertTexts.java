@@ -221,10 +221,8 @@ public final class AlertTexts {
         .map(summary::change)
         .filter(text -> !text.isEmpty())
         .ifPresent(reasons::add);
-    rootCause(component)
-        .filter(cause -> !cause.takesDown().isEmpty())
-        .ifPresent(cause -> reasons.add("takes down: " + String.join(", ", cause.takesDown())));
     Optional<Cause> own = Optional.ofNullable(causesByComponent.get(component.component().id()));
+    rootCause(component).ifPresent(root -> reasons.addAll(reached(root, own)));
     // A long summary is cut before its reason.
     own.map(Cause::reason).filter(text -> !text.isEmpty()).ifPresent(text -> reasons.add(0, text));
     String runbook = runbook(component, Rating.best(rating, component.own()));
@@ -241,7 +239,7 @@ public final class AlertTexts {
             .orElseGet(() -> summary.firstStep(fault));
     AlertDescription description =
         own.filter(any -> rootCause(component).filter(root -> root.rating() == rating).isPresent())
-            .map(cause -> AlertDescription.of(lost + summary.fault(fault), cause, status, step))
+            .map(cause -> AlertDescription.of(lost + title(fault), cause, status, step))
             .orElseGet(
                 () ->
                     new AlertDescription(
@@ -263,6 +261,28 @@ public final class AlertTexts {
         description);
   }
 
+  /** Returns the lines on the components that fail with a root cause. */
+  private static List<String> reached(RootCause root, Optional<Cause> cause) {
+    List<String> guessed = new ArrayList<>(cause.map(Cause::affected).orElse(List.of()));
+    cause.map(Cause::surelyAffected).ifPresent(guessed::removeAll);
+    guessed.retainAll(root.takesDown());
+    List<String> known = root.takesDown().stream().filter(id -> !guessed.contains(id)).toList();
+    List<String> lines = new ArrayList<>();
+    if (!known.isEmpty()) {
+      lines.add("takes down: " + String.join(", ", known));
+    }
+    if (!guessed.isEmpty()) {
+      lines.add("also failing: " + String.join(", ", guessed));
+    }
+    return lines;
+  }
+
+  /** Returns the title of a cause, or only the fault if the alert is about a part of one. */
+  private String title(RootCause root) {
+    Cause cause = causesByComponent.get(root.id());
+    return cause != null && cause.id().equals(root.id()) ? cause.title() : summary.fault(root);
+  }
+
   /**
    * Names the cause even if it is certain, because the team of a symptom may get no other alert.
    */
@@ -271,7 +291,7 @@ public final class AlertTexts {
     boolean isSaid =
         causes.isEmpty() || component.isExplainedByGuess() || planned().containsAll(causes);
     return summary(component, rating, MAX_SUMMARY)
-        + (isSaid ? "" : " Because of " + Text.and(causes) + ".");
+        + (isSaid ? "" : " " + summary.causes(component));
   }
 
   /**
@@ -312,8 +332,9 @@ public final class AlertTexts {
     Optional<RootCause> cause = rootCause(component).filter(root -> root.rating() == rating);
     if (cause.isPresent()) {
       RootCause root = cause.get();
-      String fault = (summary.fault(root) + " " + summary.change(root)).strip();
-      String withEffects = (fault + " " + summary.effects(root)).strip();
+      String fault = (title(root) + " " + summary.change(root)).strip();
+      boolean namesHarm = !fault.startsWith(summary.fault(root));
+      String withEffects = namesHarm ? fault : (fault + " " + summary.effects(root)).strip();
       // The explanation lists the effects too, so they are left out rather than cut off.
       return withEffects.length() > maxLength ? fault : withEffects;
     }
@@ -321,12 +342,11 @@ public final class AlertTexts {
     String guess = "";
     if (!causes.isEmpty() && planned().containsAll(causes)) {
       guess =
-          " %s of the maintenance of %s."
-              .formatted(
-                  component.isExplainedByGuess() ? "Probably because" : "Because",
-                  Text.and(causes));
+          component.isExplainedByGuess()
+              ? " In maintenance at the same time: " + Text.and(causes) + "."
+              : " Because of the maintenance of " + Text.and(causes) + ".";
     } else if (component.isExplainedByGuess()) {
-      guess = " Probably because of " + Text.and(causes) + ".";
+      guess = " " + summary.causes(component);
     }
     return component.checks().stream().anyMatch(check -> check.rating() == rating)
         ? summary.fault(new RootCause(id, rating, List.of(), List.of())) + guess

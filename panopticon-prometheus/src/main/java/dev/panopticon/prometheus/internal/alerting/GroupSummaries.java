@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 final class GroupSummaries {
   private static final int MAX_NAMED = 5;
-  private static final String ALSO = " Also affected: ";
+  private static final String ALSO = " Also in this incident: ";
 
   /** The recommended {@code group_interval}, for which a resolved alert waits in its group. */
   static final Duration UNREPORTED = Duration.ofMinutes(1);

@@ -141,10 +141,12 @@ class AlertSeveritiesIT {
   }
 
   @Test
-  void guessedSymptom_namesItsCause() {
+  void guessedSymptom_saysWhatElseFails() {
     List.of("+1", "redis=2", "errors=2", "+3").forEach(this::run);
 
-    assertThat(firing().get(1).notes().summary()).endsWith(" Probably because of redis.");
+    assertThat(firing().get(1).notes().summary())
+        .contains(" Failing at the same time: the check \"redis\" of redis fails")
+        .doesNotContainIgnoringCase("because");
   }
 
   @Test

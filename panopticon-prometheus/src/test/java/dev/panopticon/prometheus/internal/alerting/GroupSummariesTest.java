@@ -72,7 +72,7 @@ class GroupSummariesTest {
                     alert("db", "db is down, and explains web."),
                     alert("web", "web fails."),
                     alert("mail", "mail is down."))))
-        .containsOnly("db is down, and explains web. Also affected: mail.");
+        .containsOnly("db is down, and explains web. Also in this incident: mail.");
   }
 
   @Test

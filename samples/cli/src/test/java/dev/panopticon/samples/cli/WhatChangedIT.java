@@ -183,7 +183,7 @@ class WhatChangedIT {
     Path file = service("shown", "release", CHANGE, FAULT);
     String sentence = "web was updated from 1.41.0 to 1.42.0, \\d+ s earlier\\.";
 
-    assertThat(status(file)).containsPattern("suspect the service itself\\.\\s+" + sentence);
+    assertThat(status(file)).containsPattern("the failing instance is web1\\.\\s+" + sentence);
     assertThat(status(file, "--format", "json")).containsPattern("\"change\" ?: ?\"" + sentence);
   }
 
@@ -260,7 +260,7 @@ class WhatChangedIT {
             "--step=15s");
 
     assertThat(status(file, "-v"))
-        .contains("why: catalog probably explains the fault of market", "(rule: changed service)");
+        .contains("why: catalog fails together with market", "(rule: changed service)");
     assertThat(replay.out())
         .containsPattern("catalog/\\S+: 1 page")
         .doesNotContainPattern("market/\\S+: 1 page");

@@ -102,7 +102,7 @@ class ReceiversIT {
       Message outage = await("slack", "[CRITICAL] shop/db");
       assertThat(Files.readString(Path.of("../../README.md")))
           .contains(outage.title() + "\n" + outage.text() + "\n```");
-      assertThat(await("pagerduty", "shop: db runs out of disk space").text())
+      assertThat(await("pagerduty", "web fail; db runs out of disk space").text())
           .contains(outage.text());
 
       play(alerts, 7, samples(0.01, 0.4, 1));
@@ -235,7 +235,7 @@ class ReceiversIT {
       Message mail = await("mail", "[CRITICAL]");
       assertThat(mail.title())
           .startsWith("Subject: [CRITICAL] shop: ledger books nothing")
-          .endsWith("Probably because of redis.");
+          .endsWith("Failing at the same time: redis is down (on a).");
       assertThat(mail.text()).contains("https://status.test/ledger");
       await("pagerduty", "shop: redis is down");
       await("slack", "[CRITICAL] shop/redis");

@@ -12,7 +12,7 @@ import dev.panopticon.rules.internal.inventory.Linker;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds the proxies that no pack knows, by labels that name their backends. */
+/** Finds the proxies that no pack knows, by labels that name their backends or sites. */
 final class Proxies {
 
   private Proxies() {}
@@ -24,18 +24,22 @@ final class Proxies {
     Linker<Part> linker = Part.linker(parts, site);
     List<Part> marked = new ArrayList<>();
     for (Part one : parts) {
-      boolean isProxy =
-          (one.kind() == Kind.UNKNOWN || one.has(Shapes.PACK))
-              && one.backends(site).stream()
-                  .map(
-                      backend ->
-                          linker.ofBackend(backend, Linker.ANY_NAMESPACE, any -> true).found())
-                  .anyMatch(
-                      found ->
-                          !found.contains(one) && found.stream().anyMatch(Part::isApplication));
-      marked.add(withHealth(site, isProxy ? one.withKind(Kind.PROXY) : one));
+      Part part = one;
+      if (one.has(Shapes.PACK) && site.applications().countsSites(one.job())) {
+        part = one.withKind(Kind.PROXY).withKey("title", Value.name(one.id()));
+      } else if ((one.kind() == Kind.UNKNOWN || one.has(Shapes.PACK))
+          && hasBackend(one, linker, site)) {
+        part = one.withKind(Kind.PROXY);
+      }
+      marked.add(withHealth(site, part));
     }
     return draft.withParts(marked);
+  }
+
+  private static boolean hasBackend(Part part, Linker<Part> linker, Site site) {
+    return part.backends(site).stream()
+        .map(backend -> linker.ofBackend(backend, Linker.ANY_NAMESPACE, any -> true).found())
+        .anyMatch(found -> !found.contains(part) && found.stream().anyMatch(Part::isApplication));
   }
 
   private static Part withHealth(Site site, Part part) {

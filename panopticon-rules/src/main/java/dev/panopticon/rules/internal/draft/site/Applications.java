@@ -67,6 +67,14 @@ public record Applications(
     return shapes.filter(all -> all.matches("backend-health", metric)).isPresent();
   }
 
+  /** Returns whether a job counts the requests of several sites. */
+  public boolean countsSites(Job job) {
+    List<String> labels = shapes.map(all -> all.list("site-labels")).orElse(List.of());
+    return counter(job)
+        .filter(one -> labels.stream().anyMatch(label -> one.metric().values(label).size() > 1))
+        .isPresent();
+  }
+
   /** Returns the labels in which an unknown proxy may name its backends. */
   public List<String> backendLabels() {
     return shapes.map(all -> all.list("backend-labels")).orElse(List.of());

@@ -62,7 +62,7 @@ class DockerLinksIT {
     String news = isCaddy ? "news-example-org" : "news";
     outage(List.of("office/wiki", "shop/worker"), "wiki has no running", "wiki", "worker");
     outage(List.of("office/miniflux"), "miniflux has no running", "miniflux");
-    outage(List.of("frozen"), "suspect the service behind it", news);
+    outage(List.of("frozen"), "; its proxy runs.", news);
     outage(List.of("unreachable redis"), "Redis", "redis");
     outage(List.of("shop/" + proxy, "frozen"), "no running container", news, proxy + "-shop");
     if (isCaddy) {

@@ -67,9 +67,9 @@ class StatusSentencesTest {
             """
             shop: CRITICAL at 2026-01-01T00:00:00Z, 24 % of the requests to web fail
 
-            PostgreSQL has no primary (0 primaries instead of 1): db1 does not answer.
+            PostgreSQL has no primary (0 primaries instead of 1): it does not answer on db1.
               First: `pg_isready`, then read the server's log.
-              This probably explains the failed requests of web.
+              Also failing: web.
 
               postgres  critical  root cause
               web       critical  affected
@@ -90,16 +90,15 @@ class StatusSentencesTest {
         .satisfiesExactly(
             line -> assertThat(line).startsWith("PostgreSQL has no primary"),
             line -> assertThat(line).startsWith("  First: "),
-            line -> assertThat(line).startsWith("Redis (cache) is probably down"),
+            line -> assertThat(line).startsWith("No answer from the exporter of Redis"),
             line -> assertThat(line).isEqualTo("More about postgres:"),
-            line -> assertThat(line).startsWith("  This probably explains"));
+            line -> assertThat(line).isEqualTo("  Also failing: web."));
   }
 
   @Test
   void status_deadExporterBesideAMeasuredFault_isNotCalledAnOutage() throws IOException {
     assertThat(status(DEAD_PRIMARY + " cache1.up=0 web1.failed=50"))
-        .contains("No answer from the exporter of Redis (cache) on cache1.")
-        .doesNotContain("probably down");
+        .contains("No answer from the exporter of Redis (cache) on cache1.");
   }
 
   @Test
@@ -147,8 +146,8 @@ class StatusSentencesTest {
           cache1.up=0 | Cannot see Redis: its exporter on cache1 does not answer, and web serves its requests.
           cache1.up=0 | First: read the log of the exporter, and start it if it has stopped.
           cache1.up=0 web1.requests=0 | No answer from the exporter of Redis (cache) on cache1.
-          cache1.up=0 web1.failed=50 | Redis (cache) is probably down or stuck on cache1, where its exporter does not answer.
-          db1.up=0 db1.connected= db1.primary= db1.free= web1.failed=50 | PostgreSQL has no primary (0 primaries instead of 1): it is probably down or stuck on db1, where its exporter does not answer.
+          cache1.up=0 web1.failed=50 | No answer from the exporter of Redis (cache) on cache1.
+          db1.up=0 db1.connected= db1.primary= db1.free= web1.failed=50 | PostgreSQL has no primary (0 primaries instead of 1): the exporter on db1 does not answer.
           web1.up=0 web1.requests= web1.failed= | No answer from web on web1.
           db2.up= db2.connected= db2.primary= db2.free= | If 1 instance was removed on purpose, lower `servers` from 2 to 1.
           """)
@@ -264,8 +263,8 @@ class StatusSentencesTest {
         .isEqualTo(
             """
             2026-01-01T00:00:00Z shop: HEALTHY, web serves its requests
-            2026-01-01T00:02:00Z shop: CRITICAL, 50 % of the requests to web fail. Root cause postgres is critical: PostgreSQL has no primary (0 primaries instead of 1): db1 does not answer. First: `pg_isready`, then read the server's log.
-            2026-01-01T00:04:00Z shop: CRITICAL, 30 % of the requests to web fail. The fault of PostgreSQL has ended, but its effects have not yet.
+            2026-01-01T00:02:00Z shop: CRITICAL, 50 % of the requests to web fail. Root cause postgres is critical: PostgreSQL has no primary (0 primaries instead of 1): it does not answer on db1. First: `pg_isready`, then read the server's log.
+            2026-01-01T00:04:00Z shop: CRITICAL, 30 % of the requests to web fail. PostgreSQL has recovered, but what failed with it has not yet.
             2026-01-01T00:06:00Z shop: HEALTHY, web serves its requests. postgres is healthy again.
             """);
     assertThat(screens.get(3)).contains("postgres  critical  root cause  since 00:02 UTC (1 min)");

@@ -2,6 +2,7 @@ package dev.panopticon.samples.statuspage.summary;
 
 import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ComponentStatus;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -16,10 +17,17 @@ public record Fact(String label, String text) {
     String users = summary.users().replaceFirst("^users are affected: ", "");
     return Stream.of(
             new Fact("Users", users.isEmpty() ? otherHarm(summary) : users + "."),
-            new Fact("Cause", cause(summary, cause)),
+            new Fact(isOnlyGuessed(cause) ? "Also failing" : "Cause", cause(summary, cause)),
             new Fact("Changed", cause.change()))
         .filter(fact -> !fact.text().isEmpty())
         .toList();
+  }
+
+  /** Returns whether users are hurt, and nothing but a guess ties that to a cause. */
+  static boolean isOnlyGuessed(Cause cause) {
+    return !cause.harmed().isEmpty()
+        && Collections.disjoint(cause.harmed(), cause.components())
+        && Collections.disjoint(cause.harmed(), cause.surelyAffected());
   }
 
   /** Without this line, a harmless first cause would suggest that users are fine. */
@@ -46,6 +54,6 @@ public record Fact(String label, String text) {
     return service
         .failingHost()
         .map(host -> "The calls of %s to %s fail.".formatted(title, host))
-        .orElseGet(() -> "Probably %s itself. No other fault explains it.".formatted(title));
+        .orElseGet(() -> "No measured fault explains the failures of %s.".formatted(title));
   }
 }

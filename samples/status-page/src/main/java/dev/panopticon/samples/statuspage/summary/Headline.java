@@ -138,7 +138,9 @@ public record Headline(String verdict, String text) {
       return new Headline(verdict, verdict);
     }
     String more = causes.size() == 1 ? "" : ", and " + Text.count(causes.size() - 1, "more fault");
-    return new Headline(verdict, verdict + separator + summary.headline(causes.get(0)) + more);
+    String link =
+        separator.equals(": ") && Fact.isOnlyGuessed(causes.get(0)) ? ", and " : separator;
+    return new Headline(verdict, verdict + link + summary.headline(causes.get(0)) + more);
   }
 
   /**

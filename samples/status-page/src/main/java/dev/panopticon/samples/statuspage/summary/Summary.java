@@ -194,15 +194,13 @@ public final class Summary {
     if (symptoms.isEmpty()) {
       return name + " is a cause because nothing else that is measured explains its fault.";
     }
-    return "%s %s the %s of %s."
-        .formatted(
-            name,
-            symptoms.stream().anyMatch(ComponentStatus::isExplainedByGuess)
-                ? "probably explains"
-                : "explains",
-            Text.plural(symptoms.size(), "fault", "faults"),
-            Text.list(
-                symptoms.stream().map(ComponentText::title).toList(), MAX_NAMED, " and ", " and "));
+    String others =
+        Text.list(
+            symptoms.stream().map(ComponentText::title).toList(), MAX_NAMED, " and ", " and ");
+    return cause.surelyAffected().equals(cause.affected())
+        ? "%s explains the %s of %s."
+            .formatted(name, Text.plural(symptoms.size(), "fault", "faults"), others)
+        : "%s comes first by a guess. Also failing: %s.".formatted(name, others);
   }
 
   /** Returns the ids that an acknowledgement of a cause must cover; never empty. */

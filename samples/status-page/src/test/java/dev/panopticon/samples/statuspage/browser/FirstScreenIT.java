@@ -26,8 +26,8 @@ class FirstScreenIT {
         Visit visit = chromium.visit(served.origin())) {
       visit.open("/").awaitRating("critical");
 
-      assertThat(visit.at("h1")).containsText("shop is failing: Redis is down");
-      assertThat(visit.at(".facts dt")).hasText(new String[] {"Users", "Cause", "Changed"});
+      assertThat(visit.at("h1")).containsText("shop is failing, and Redis is down");
+      assertThat(visit.at(".facts dt")).hasText(new String[] {"Users", "Also failing", "Changed"});
       assertThat(visit.at(".facts dd").first()).containsText("of the requests to web fail.");
       assertThat(visit.at(".facts dd").nth(1)).hasText("No answer from Redis on cache1.");
       assertThat(visit.at(".facts dd").last()).containsText("from 7.0.15 to 7.2.4");

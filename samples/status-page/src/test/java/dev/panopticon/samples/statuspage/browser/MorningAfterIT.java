@@ -58,7 +58,7 @@ class MorningAfterIT {
     try (RunningPage served = serve();
         Visit visit = chromium.visit(served.origin())) {
       visit.open("/").awaitRating("critical");
-      assertThat(visit.at("h1")).hasText("Shop is failing: Orders DB has no primary");
+      assertThat(visit.at("h1")).hasText("Shop is failing, and Orders DB has no primary");
       assertThat(visit.at("#symptom h2")).hasText("Web shop: Failed requests");
       assertThat(visit.at("#symptom path.line")).hasCount(1);
       assertThat(visit.at(".rows .strip")).hasCount(4);

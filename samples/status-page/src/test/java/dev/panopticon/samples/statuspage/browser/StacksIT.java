@@ -121,7 +121,7 @@ class StacksIT {
       assertThat(visit.at(".edge.is-maybe")).hasAttribute("data-edge", "web cart");
       assertThat(visit.at(".edge.is-call")).hasAttribute("data-edge", "pay tax");
 
-      assertThat(visit.at("#why")).containsText("cart probably explains the fault of web");
+      assertThat(visit.at("#why")).containsText("cart comes first by a guess. Also failing: web");
 
       String stranger =
           "  ads: { stack: media, checks: { c: { query: bad, symptom: true, healthy: value == 1 } } }\n";

@@ -116,7 +116,7 @@ class BadNightsTest {
 
     assertThat(night.ofPage).hasSize(3).isEqualTo(night.ofLibrary);
     assertThat(night.lastMessage)
-        .contains("The same failure has paged 2 times before in the last 6 hours.");
+        .contains("The check db/up has been part of 2 other pages in the last 6 hours.");
   }
 
   @Test

@@ -129,7 +129,8 @@ class FreshFaultsTest {
   void causeAndSymptom_shareASummary_andKeepTheirOwnExplanation() {
     play("answers=00 15 requests=00 90");
     assertThat(last("web", "summary")).isEqualTo(last("store", "summary")).contains("store", "web");
-    assertThat(last("web", "explanation")).contains("Probably because of store.");
+    assertThat(last("web", "explanation"))
+        .contains("Failing at the same time: no answer from store");
 
     play("answers=11 requests=11 300");
     assertThat(last("web", "summary"))

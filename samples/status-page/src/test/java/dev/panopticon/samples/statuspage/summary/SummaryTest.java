@@ -128,7 +128,7 @@ class SummaryTest {
           """
           0 1     | shop still runs, but db has no primary | web serves its requests.
           0 2     | shop is critical: db has no primary    | ''
-          1 1 0 0 1 0 | shop is down: db is recovering     | Users are affected: web fails requests. The fault of db has ended, but its effects have not yet.
+          1 1 0 0 1 0 | shop is down: db is recovering     | Users are affected: web fails requests. db has recovered, but what failed with it has not yet.
           """)
   void headline_withAGuessedDependency_dependsOnWhatUsersGet(
       String values, String headline, String detail, @TempDir Path folder) throws IOException {
@@ -166,9 +166,9 @@ class SummaryTest {
       delimiter = '|',
       textBlock =
           """
-          db 1   | Shop is down: Orders DB has no primary    | 100 % of the requests to web fail.
-          db 0.3 | Shop is failing: Orders DB has no primary | 30 % of the requests to web fail.
-          db slow | Shop is failing: Orders DB has no primary | Users are affected: Web shop is slow (3 s, above the limit of 1 s).
+          db 1   | Shop is down, and Orders DB has no primary    | 100 % of the requests to web fail.
+          db 0.3 | Shop is failing, and Orders DB has no primary | 30 % of the requests to web fail.
+          db slow | Shop is failing, and Orders DB has no primary | Users are affected: Web shop is slow (3 s, above the limit of 1 s).
           0.3    | Shop is failing: Web shop fails requests             | Web shop fails requests (30 %, above the limit of 5 %); the checks of db and backup do not explain this, so its cause may not be measured.
           """)
   void headline_saysDownOnlyIfNothingIsServed_andEachThingOnce(
