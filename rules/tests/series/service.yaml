@@ -76,6 +76,13 @@ tests:
       - { at: 69m, expect: { service/restarts: critical } }
       - { at: 73m }
       - { at: 75m, expect: { service/restarts: warning } }
+  a crash loop of a service that reports no start time is repaired:
+    parameters: *usual
+    series: { up: 1x130 0 1 0 1 0 1 0 1 1x30, process_start_time_seconds: _x170 }
+    steps:
+      - { at: 68m, expect: { service/restarts: critical } }
+      - { at: 75m, expect: { service/restarts: healthy } }
+      - { at: 80m, expect: { service/restarts: healthy } }
   one instance restarts three times:
     parameters: *usual
     series:

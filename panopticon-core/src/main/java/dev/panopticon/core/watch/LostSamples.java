@@ -91,9 +91,11 @@ record LostSamples(CheckStatus raw, CheckSamples samples) {
       case DOWN, MISSING -> true;
       case MAYBE_DOWN -> raw.check().requests().isEmpty();
       case UP ->
-          samples.isRefilling(origin)
-              || (!samples.hasSamples(origin)
-                  && (isExpected || isLasting || countsNoRequests(origin)));
+          // A fault that was read from `up` alone has no sample once it is over.
+          !measuresGaps(samples.facts(origin.query()))
+              && (samples.isRefilling(origin)
+                  || (!samples.hasSamples(origin)
+                      && (isExpected || isLasting || countsNoRequests(origin))));
       case REMOVED ->
           isLasting && !samples.areOfInstances() && samples.reporting(origin.query()).isEmpty();
     };
