@@ -3,7 +3,7 @@
 # image: { repository: registry.example.org/panopticon, tag: 0.1.0, pullPolicy: IfNotPresent }
 imagePullSecrets: []
 
-# The objects have the name of the release. nameOverride is appended to it, and fullnameOverride replaces it.
+# The objects have the name of the release. nameOverride is appended unless that contains it, and fullnameOverride replaces it.
 # Set them at the installation: a release that runs under the default names keeps them, and with them its volumes.
 nameOverride: ""
 fullnameOverride: ""

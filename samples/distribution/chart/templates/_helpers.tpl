@@ -53,6 +53,8 @@ them, whatever the overrides say.
 {{/* The value serviceAccount as JSON, with the name that the pods use. */}}
 {{- define "panopticon.serviceAccount" -}}
 {{- $account := kindIs "map" .Values.serviceAccount | ternary .Values.serviceAccount dict | deepCopy }}
+{{- $_ := set $account "create" (eq (toString $account.create) "true") }}
+{{- $_ = set $account "name" (include "panopticon.strings" (dict "name" ($account.name | default "")) | fromJson).name }}
 {{- if and $account.create (not $account.name) }}
 {{- $_ := set $account "name" (include "panopticon.fullname" .) }}
 {{- end }}
@@ -134,5 +136,5 @@ volumeMounts:
 {{- $found = merge $found (dig "spec" "serviceMonitorSelector" "matchLabels" dict .) (dig "spec" "ruleSelector" "matchLabels" dict .) }}
 {{- end }}
 {{- end }}
-{{- coalesce .Values.monitoring.labels $found (dict "release" "kube-prometheus-stack") | toJson }}
+{{- coalesce .Values.monitoring.labels $found (dict "release" "kube-prometheus-stack") | include "panopticon.strings" }}
 {{- end }}

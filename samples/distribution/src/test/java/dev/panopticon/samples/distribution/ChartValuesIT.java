@@ -157,6 +157,15 @@ class ChartValuesIT {
   }
 
   @Test
+  void serviceAccount_withValuesOfOtherTypes_readsThemAsText() throws Exception {
+    YamlTree numbered = render(values("serviceAccount: { create: true, name: 12345678 }"));
+    YamlTree none = render(values("serviceAccount: { create: 'false' }"));
+
+    assertThat(numbered.at("ServiceAccount", "metadata", "name")).isEqualTo("12345678");
+    assertThat(none.at("ServiceAccount")).isNull();
+  }
+
+  @Test
   void serviceAccount_isCreatedOrOnlyNamed() throws Exception {
     YamlTree created =
         render(
