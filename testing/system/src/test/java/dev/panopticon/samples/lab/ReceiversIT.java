@@ -237,7 +237,7 @@ class ReceiversIT {
           .startsWith("Subject: [CRITICAL] shop: ledger books nothing")
           .endsWith("Failing at the same time: redis is down (on a).");
       assertThat(mail.text()).contains("https://status.test/ledger");
-      await("pagerduty", "shop: redis is down");
+      await("pagerduty", "; failing at the same time: redis is down");
       await("slack", "[CRITICAL] shop/redis");
     }
   }
