@@ -10,11 +10,13 @@ import dev.panopticon.core.internal.machine.UnreadyPods;
 import dev.panopticon.core.node.DownInstances;
 import dev.panopticon.core.node.Nodes;
 import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.sample.Snapshot;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -32,13 +34,7 @@ final class CheckStages {
   private final UnaryOperator<String> nodeName;
 
   CheckStages(Change.Scenario scenario) {
-    this.scenario =
-        new Change.Scenario(
-            scenario.cluster(),
-            scenario.cluster().withoutEndedSeries(scenario.snapshot()),
-            scenario.given(),
-            scenario.remarks(),
-            scenario.maintenance());
+    this.scenario = with(scenario.cluster().withoutEndedSeries(scenario.snapshot()), scenario);
     this.cluster = scenario.cluster();
     this.hostNames = HostNames.in(scenario.snapshot(), cluster.coverage().machines());
     List<String> inMaintenance =
@@ -48,6 +44,11 @@ final class CheckStages {
             .toList();
     this.nodeName =
         inMaintenance.isEmpty() ? UnaryOperator.identity() : machines.get().naming(inMaintenance);
+  }
+
+  private static Change.Scenario with(Snapshot snapshot, Change.Scenario scenario) {
+    return new Change.Scenario(
+        scenario.cluster(), snapshot, scenario.given(), scenario.remarks(), scenario.maintenance());
   }
 
   /**
@@ -65,6 +66,11 @@ final class CheckStages {
     Supplier<Nodes> nodes =
         new Memoized<>(() -> new Nodes(machines.get(), cluster.hostLabel(), measured));
     if (!isHypothetical) {
+      Optional<Snapshot> unanswered =
+          new UnreachableSite(cluster, checks, nodes).withoutAnswers(scenario.snapshot());
+      if (unanswered.isPresent()) {
+        return new CheckStages(with(unanswered.get(), scenario)).run(false, inEffect);
+      }
       // 3. An instance that is down votes once, and a lost node runs no container.
       checks.replaceAll((id, own) -> DownInstances.withLostContainers(own, nodes));
       checks.replaceAll((id, own) -> DownInstances.countedOnce(own, nodes));

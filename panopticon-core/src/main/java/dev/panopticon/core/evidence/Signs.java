@@ -90,6 +90,21 @@ public final class Signs {
     return reads(check, "node_systemd_unit_state");
   }
 
+  /** Returns whether a check reads the metrics of a name server. */
+  public static boolean isOfDns(Check check) {
+    return Conventions.DNS_METRICS.stream().anyMatch(name -> reads(check, name));
+  }
+
+  /** Returns whether a check reads the metrics of a Prometheus server. */
+  public static boolean isOfPrometheus(Check check) {
+    return reads(check, "prometheus_config_last_reload");
+  }
+
+  /** Returns whether a check rates the failed requests to each site of a web server. */
+  public static boolean isOfSites(Check check) {
+    return countsFailures(check) && check.voters().by().equals(List.of("site"));
+  }
+
   /** Returns whether a check rates if containers run or are healthy now, whatever its ranges. */
   public static boolean isStateOfContainers(Check check) {
     return isOfContainers(check) || reads(check, "container_health_state");
@@ -159,6 +174,11 @@ public final class Signs {
   /** Returns whether a check rates the success of probes that stand for users. */
   public static boolean isBlackboxProbe(Check check) {
     return countsFailures(check) && check.queries().stream().anyMatch(Signs::readsProbes);
+  }
+
+  /** Returns whether a check reads the results of the blackbox exporter. */
+  public static boolean readsProbes(Check check) {
+    return check.queries().stream().anyMatch(Signs::readsProbes);
   }
 
   private static boolean readsProbes(Query query) {

@@ -100,6 +100,11 @@ public final class Nodes {
     return !answering.isEmpty() && !answering.contains(node) && !OWN.contains(node);
   }
 
+  /** Returns whether a name is that of the machine that scrapes. */
+  public static boolean isLoopback(String node) {
+    return OWN.contains(node);
+  }
+
   /** Returns for each node that others report on whether any report is bad. */
   private Map<String, Boolean> reports(Collection<List<CheckStatus>> components) {
     Map<String, Boolean> isBad = new HashMap<>();

@@ -87,6 +87,9 @@ public final class Conventions {
   /** The start of the names of the metrics of kube-state-metrics. */
   public static final String STATE_METRICS = "kube_";
 
+  /** Parts of the names of the metrics of name servers. */
+  public static final List<String> DNS_METRICS = List.of("coredns_", "bind_up", "unbound_up");
+
   /** Parts of the names of the counters of Kubernetes operators. */
   public static final List<String> OPERATOR_METRICS =
       List.of("controller_runtime_", "_operator_reconcile");
