@@ -136,7 +136,8 @@ enum BlameRule {
    * enough if they stopped after the dependency, and within those two minutes. Nobody waits for a
    * dependency that only fails requests, and a proxy answers scrapes without its backends. The rule
    * does not apply if each of the two may need the other. The same holds for pods that stop being
-   * ready after a store has failed, because their probes or their start often need it.
+   * ready after a store has failed, because their probes or their start often need it, and for an
+   * exporter that can no longer connect to its system after DNS has failed.
    */
   BLOCKED_SERVICE(Certainty.GUESS, "FAULT stopped answering when it failed") {
     @Override
@@ -146,11 +147,13 @@ enum BlameRule {
 
     @Override
     Stream<Trouble> candidates(Trouble fault, Troubles all) {
-      return all.related()
-          .ofDirectDependencies(fault)
-          .filter(one -> one.isCritical() && !one.component().representsMachines())
-          .filter(one -> !one.isSymptom() || one.means(Meaning.PROBE))
-          .filter(one -> all.waitsFor(one, fault));
+      return Stream.concat(
+          all.related()
+              .ofDirectDependencies(fault)
+              .filter(one -> one.isCritical() && !one.component().representsMachines())
+              .filter(one -> !one.isSymptom() || one.means(Meaning.PROBE))
+              .filter(one -> all.waitsFor(one, fault)),
+          all.ofDnsThatExporterLacks(fault));
     }
 
     /** A service can go on working until its last thread is taken. */
@@ -445,8 +448,9 @@ enum BlameRule {
     return causes;
   }
 
-  final boolean isGuess(Trouble cause, Trouble fault) {
-    return certainty == Certainty.GUESS
+  /** Failed calls that the caller itself has counted are measured, whichever rule finds them. */
+  final boolean isGuess(Trouble cause, Trouble fault, Troubles all) {
+    return (certainty == Certainty.GUESS && !all.countsFailedCalls(fault, cause))
         || (certainty == Certainty.AS_BEFORE && cause.wasGuessFor(fault));
   }
 

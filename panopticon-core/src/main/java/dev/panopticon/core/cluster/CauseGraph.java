@@ -33,11 +33,7 @@ final class CauseGraph {
   private final Set<String> passedOver = new HashSet<>();
 
   /** A trouble that directly explains a fault, and the rule that says so. */
-  record Link(Trouble cause, Trouble fault, BlameRule rule) {
-    boolean isGuess() {
-      return rule.isGuess(cause, fault);
-    }
-  }
+  record Link(Trouble cause, Trouble fault, BlameRule rule, boolean isGuess) {}
 
   CauseGraph(Troubles all) {
     troubles = all.list();
@@ -63,7 +59,7 @@ final class CauseGraph {
         rules.put(fault.index(), rule);
         for (Trouble cause : causes) {
           explains.get(cause.index()).set(fault.index());
-          surelyExplains.get(cause.index()).set(fault.index(), !rule.isGuess(cause, fault));
+          surelyExplains.get(cause.index()).set(fault.index(), !rule.isGuess(cause, fault, all));
         }
         return causes;
       }
@@ -121,7 +117,8 @@ final class CauseGraph {
                             new Link(
                                 cause,
                                 troubles.get(fault),
-                                Objects.requireNonNull(rules.get(fault)))));
+                                Objects.requireNonNull(rules.get(fault)),
+                                !surelyExplains.get(cause.index()).get(fault))));
   }
 
   /** Returns the current troubles in the order of the rule files, followed by the ended causes. */

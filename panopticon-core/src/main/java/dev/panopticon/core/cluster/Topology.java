@@ -113,7 +113,13 @@ final class Topology {
       Position own = component.position();
       Position shared =
           new Position(
-              own.stacks(), own.kind(), own.distance(), own.guessesCalls(), Set.of(), List.of());
+              own.stacks(),
+              own.kind(),
+              own.distance(),
+              own.guessesCalls(),
+              own.takesCalls(),
+              Set.of(),
+              List.of());
       peers.computeIfAbsent(shared, key -> new BitSet()).set(i);
     }
     cycles = cycles(Topology::isPossible);
@@ -235,6 +241,7 @@ final class Topology {
   boolean couldCall(Component caller, Component callee) {
     return mayUse(caller, callee)
         || (caller.position().guessesCalls()
+            && callee.position().takesCalls()
             && listed(caller, callee).isEmpty()
             && !isListedAsNeeding(callee, caller));
   }

@@ -1,5 +1,6 @@
 package dev.panopticon.core.cluster;
 
+import dev.panopticon.core.check.Check.ExporterSignal;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.VoterStatus;
@@ -132,6 +133,13 @@ record Trouble(
   /** Returns whether it shows no more than that instances or their samples are missing. */
   boolean showsOnlyAbsence() {
     return check != null && (Signs.isLiveness(check.check()) || !Signs.provesFault(check));
+  }
+
+  /** Returns whether an exporter says that it cannot connect to its system. */
+  boolean isRefusedExporter() {
+    return check != null
+        && check.check().exporter().orElse(null) == ExporterSignal.CONNECTION
+        && Signs.provesFault(check);
   }
 
   /** Returns the voters whose samples show the fault in this round. */

@@ -2,12 +2,14 @@ package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Meaning;
+import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.ProbeSteps;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.internal.lazy.Memoized;
+import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.node.Nodes;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Snapshot;
@@ -48,6 +50,7 @@ final class Troubles {
   private final Map<Integer, List<Trouble>> repeated = new HashMap<>();
 
   private final List<Trouble> ofWorkloadList;
+  private final List<Trouble> ofDns;
   private final Map<String, Boolean> isSilentExporter = new HashMap<>();
   private final Map<Integer, Boolean> isDownAlone = new HashMap<>();
 
@@ -114,6 +117,11 @@ final class Troubles {
     innerStacks = new Memoized<>(() -> new InnerStacks(cluster, faults()));
     faults().forEach(fault -> repeated.put(fault.index(), workloads.repeatedBy(fault)));
     ofWorkloadList = faults().stream().filter(one -> one.means(Meaning.DISCOVERY)).toList();
+    ofDns =
+        faults().stream()
+            .filter(one -> one.isCritical() && one.isOf(Kind.PLATFORM))
+            .filter(one -> one.component().checks().stream().anyMatch(Signs::isOfDns))
+            .toList();
     changes = new ChangedServices(topology, faults(), ownChange);
   }
 
@@ -278,6 +286,24 @@ final class Troubles {
                 && !Blindness.hasLostExporter(checks(id), nodes.get()));
   }
 
+  /** Returns whether a fault's component counts failed calls to that of a trouble. */
+  boolean countsFailedCalls(Trouble fault, Trouble callee) {
+    CheckStatus symptom = fault.check();
+    if (symptom == null || !fault.countsFailures()) {
+      return false;
+    }
+    return checks(callee.component().id()).stream()
+        .map(CheckStatus::measured)
+        .filter(one -> Signs.countsFailures(one.check()))
+        .filter(one -> one.check().voters().by().equals(List.of("job")))
+        .flatMap(one -> one.voters().stream())
+        .filter(VoterStatus::provesFault)
+        .anyMatch(
+            caller ->
+                symptom.check().queries().stream()
+                    .anyMatch(one -> QueryFacts.of(one.text()).jobs().contains(caller.voter())));
+  }
+
   /** Returns whether a fault is of a probe that gets the status 404. */
   boolean isNotFound(Trouble fault) {
     CheckStatus check = fault.check();
@@ -319,6 +345,28 @@ final class Troubles {
             .filter(own -> own.isOfScrapes() || (needsStore && own.means(Meaning.PODS)))
             .anyMatch(down -> followsFrom(cause, down))
         && topology.impact(service, cause.component()).equals(Impact.maybe());
+  }
+
+  /**
+   * Returns the outages of DNS that began as an exporter lost the connection to its system. Any
+   * other measured fault of that system shows that it has broken too.
+   */
+  Stream<Trouble> ofDnsThatExporterLacks(Trouble fault) {
+    Component system = fault.component();
+    List<Trouble> own = related.of(system).filter(Trouble::isOwn).toList();
+    if (ofDns.isEmpty() || !own.stream().allMatch(Trouble::showsOnlyAbsence)) {
+      return Stream.empty();
+    }
+    return ofDns.stream()
+        .filter(dns -> !dns.component().equals(system) && dns.component().sharesStackWith(system))
+        .filter(
+            dns ->
+                own.stream()
+                    .filter(Trouble::isRefusedExporter)
+                    .anyMatch(
+                        refused ->
+                            Timing.followsAtOnce(dns, refused)
+                                || Timing.isKnownCause(dns, refused)));
   }
 
   private boolean followsFrom(Trouble cause, Trouble down) {

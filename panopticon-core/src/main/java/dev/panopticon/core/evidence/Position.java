@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * @param kind the part that it plays in them
  * @param distance orders the services of a stack: it is higher for those further from users
  * @param guessesCalls whether it may call services that it does not list
+ * @param takesCalls false for a worker that nothing can call
  * @param doubtful the dependencies that are guessed from a kind which is itself in doubt. That the
  *     component works shows nothing about them
  * @param proxies what proxies measure of it
@@ -23,6 +24,7 @@ public record Position(
     Kind kind,
     int distance,
     boolean guessesCalls,
+    boolean takesCalls,
     Set<String> doubtful,
     List<Proxy> proxies) {
   /** The stack of what all stacks share. */
@@ -33,7 +35,7 @@ public record Position(
 
   /** Creates the position of a component whose kind has not been derived yet. */
   public Position(List<String> stacks, List<Proxy> proxies) {
-    this(stacks, Kind.PLATFORM, 0, false, Set.of(), proxies);
+    this(stacks, Kind.PLATFORM, 0, false, true, Set.of(), proxies);
   }
 
   /**
@@ -62,6 +64,7 @@ public record Position(
   public boolean mayCall(Position other) {
     return guessesCalls
         && other.kind == Kind.SERVICE
+        && other.takesCalls
         && other.distance >= distance
         && overlap(stacks, other.stacks);
   }

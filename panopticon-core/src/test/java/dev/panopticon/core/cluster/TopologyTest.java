@@ -67,6 +67,7 @@ class TopologyTest {
                     random.nextInt(3) > 0 ? Kind.SERVICE : Kind.STORE,
                     random.nextInt(3),
                     random.nextInt(4) > 0,
+                    true,
                     Set.of(),
                     List.of()));
     for (int other = 0; other < SIZE; other++) {

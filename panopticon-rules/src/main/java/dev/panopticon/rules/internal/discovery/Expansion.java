@@ -92,7 +92,8 @@ final class Expansion {
       Stacks.Membership own = new Stacks.Membership(family, !found(family).calls().isEmpty());
       ids.members(family.id()).forEach(member -> families.put(member.id(), own));
     }
-    Stacks.withGuesses(loaded(), families)
+    Stacks.withGuesses(
+            loaded(), families, workloads.map(WorkloadComponents::workers).orElse(Set.of()))
         .forEach(one -> components.put(one.component().id(), one.component()));
   }
 

@@ -44,6 +44,7 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -289,6 +290,14 @@ final class WorkloadComponents {
         .map(WorkloadMember::id)
         .filter(id -> components.containsKey(id) && !joined.contains(id))
         .toList();
+  }
+
+  /** Returns the ids of the members that nothing can call. */
+  Set<String> workers() {
+    return findings.members().stream()
+        .filter(one -> one.placement().isWorker())
+        .map(WorkloadMember::id)
+        .collect(Collectors.toSet());
   }
 
   /** Returns whether a workload is known under a name, even if it wants no pods. */

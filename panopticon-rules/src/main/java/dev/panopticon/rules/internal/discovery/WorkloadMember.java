@@ -160,7 +160,8 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
                 .map(rename)
                 .collect(Collectors.toCollection(LinkedHashSet::new)),
             behind,
-            Map.of()));
+            Map.of(),
+            /* isWorker= */ false));
   }
 
   private Member read(FamilyRules rules) {

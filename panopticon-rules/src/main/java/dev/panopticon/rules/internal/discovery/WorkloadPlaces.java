@@ -46,13 +46,15 @@ final class WorkloadPlaces {
    * @param hosts the names under which others call it
    * @param behind the labels of its backends, by the id of the proxy
    * @param edges the dependencies that its metrics show, or rule out
+   * @param isWorker whether nothing can call it
    */
   record Placement(
       Kind kind,
       Decision<String> stack,
       Set<String> hosts,
       Map<String, Map<String, Set<String>>> behind,
-      Map<String, Impact> edges) {}
+      Map<String, Impact> edges,
+      boolean isWorker) {}
 
   private final FamilyRules rules;
   private final WorkloadRules workloads;
@@ -118,7 +120,19 @@ final class WorkloadPlaces {
         new StackChoice(stacks).ofWorkload(name, kind, workloads.tests().contain(name.namespace())),
         hosts.getOrDefault(name, Set.of()),
         behind.getOrDefault(name, Map.of()),
-        edges.getOrDefault(name, Map.of()));
+        edges.getOrDefault(name, Map.of()),
+        kind == Kind.SERVICE && isWorker(choice));
+  }
+
+  /** Its pods are behind no Service, and no metric shows that they get requests in another way. */
+  private boolean isWorker(WorkloadChoice choice) {
+    FoundWorkload workload = found(choice);
+    return workload.lacksService()
+        && workload.protocols().isEmpty()
+        && workload.scrapes().keySet().stream().allMatch(one -> one.service().isEmpty())
+        && !behind.containsKey(choice.name())
+        && !hosts.containsKey(choice.name())
+        && !entrances.containsKey(ids.getOrDefault(choice.name(), ""));
   }
 
   /**

@@ -209,6 +209,7 @@ final class DockerList {
         Double.POSITIVE_INFINITY,
         Map.of(),
         hosts,
+        /* lacksService= */ false,
         Set.of(),
         Optional.of(
             new FoundWorkload.OnDocker(

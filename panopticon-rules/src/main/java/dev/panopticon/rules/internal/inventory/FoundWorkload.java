@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  *     not known
  * @param scrapes how it is scraped, or was when it last had targets
  * @param services the Services in front of its pods, or its further host names on Docker
+ * @param lacksService whether its pods are known to be behind no Service
  * @param protocols those in which it has served requests in the last day
  */
 public record FoundWorkload(
@@ -27,6 +28,7 @@ public record FoundWorkload(
     double created,
     Map<Scrape, Metrics> scrapes,
     Set<String> services,
+    boolean lacksService,
     Set<Protocol> protocols,
     Optional<OnDocker> docker) {
 

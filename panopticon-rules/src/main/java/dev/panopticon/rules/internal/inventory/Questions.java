@@ -114,6 +114,22 @@ public record Questions(
       "endpoint", "$1", "endpointslice", "(.+)-.+"), "pod", "$1", "targetref_name", "(.+)")""");
   }
 
+  /**
+   * Returns the query for the pods that have an address of their own, but are behind no Service. It
+   * is empty without the metrics on endpoints. It also leaves out each namespace with an empty
+   * Service, which may have just lost these pods.
+   */
+  Query podsWithoutService() {
+    return query(
+        """
+      group by (namespace, pod) (kube_pod_info{pod_ip!="",host_network!="true",created_by_kind!="Job"}
+      unless on (namespace, pod) label_replace(kube_endpointslice_endpoints, "pod", "$1", "targetref_name", "(.+)")
+      unless on (namespace, pod_ip) label_replace(kube_endpoint_address, "pod_ip", "$1", "ip", "(.+)"))
+      unless on (namespace) (kube_endpointslice_info unless on (namespace, endpointslice) kube_endpointslice_endpoints)
+      unless on (namespace) (kube_endpoint_info unless on (namespace, endpoint) kube_endpoint_address)
+      and on () (kube_endpointslice_endpoints or kube_endpoint_address)""");
+  }
+
   /** Returns the queries of every round. */
   public Set<Query> frequent() {
     Set<Query> all = new LinkedHashSet<>();
@@ -138,6 +154,7 @@ public record Questions(
     all.addAll(serving().values());
     all.add(calls());
     all.add(endpoints());
+    all.add(podsWithoutService());
     all.add(routes());
     all.addAll(addresses.values());
     all.add(controllers());

@@ -100,6 +100,9 @@ final class WorkloadDetails {
     }
     if (canCompute) {
       readRoutes(replies.samples(questions.routes()), now);
+      for (Sample pod : replies.samples(questions.podsWithoutService())) {
+        memory(owners.of(pod.labels())).ifPresent(WorkloadMemory::addPodWithoutService);
+      }
     }
     readAddresses(questions, replies, now);
     for (Query query : questions.created()) {

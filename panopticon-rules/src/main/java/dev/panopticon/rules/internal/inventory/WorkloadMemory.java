@@ -37,6 +37,7 @@ final class WorkloadMemory {
   private final Map<Protocol, Instant> protocols = new EnumMap<>(Protocol.class);
   private Map<Workload, Integer> wanted = Map.of();
   private boolean isListed;
+  private boolean hadPodWithoutService;
   private double created = Double.POSITIVE_INFINITY;
   private Instant lastWanted = Instant.MIN;
   private Instant lastScraped = Instant.MIN;
@@ -132,6 +133,10 @@ final class WorkloadMemory {
     services.put(service, at);
   }
 
+  void addPodWithoutService() {
+    hadPodWithoutService = true;
+  }
+
   /** Forgets what is too old, and returns whether that is the whole workload. */
   boolean expire(Instant now) {
     Instant limit = now.minus(REMEMBERED);
@@ -180,6 +185,7 @@ final class WorkloadMemory {
         created,
         metrics,
         Set.copyOf(services.keySet()),
+        hadPodWithoutService && services.isEmpty(),
         Set.copyOf(protocols.keySet()),
         Optional.empty());
   }

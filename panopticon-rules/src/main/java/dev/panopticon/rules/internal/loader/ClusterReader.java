@@ -107,7 +107,8 @@ final class ClusterReader {
                   .map(
                       one -> one.with(Components.withoutEdgesTo(rules.disabled(), one.component())))
                   .toList(),
-              Map.of());
+              Map.of(),
+              Set.of());
     }
     List<Component> rated = components.stream().map(LoadedComponent::component).toList();
     Cluster cluster =

@@ -60,7 +60,11 @@ public final class Stacks {
   /** The services that a proxy is known to pass requests to. */
   private final Set<Part> backends;
 
-  private Stacks(Collection<LoadedComponent> all, Map<String, Membership> families) {
+  private final Set<String> workers;
+
+  private Stacks(
+      Collection<LoadedComponent> all, Map<String, Membership> families, Set<String> workers) {
+    this.workers = workers;
     all.forEach(
         one ->
             parts.put(
@@ -75,13 +79,14 @@ public final class Stacks {
    * Returns the components with their guesses.
    *
    * @param families the family of each member, by the member's id
+   * @param workers the ids of the services that nothing can call
    */
   public static List<LoadedComponent> withGuesses(
-      List<LoadedComponent> all, Map<String, Membership> families) {
+      List<LoadedComponent> all, Map<String, Membership> families, Set<String> workers) {
     if (all.stream().noneMatch(one -> one.source().map().has(KEY))) {
       return all;
     }
-    Stacks stacks = new Stacks(all, families);
+    Stacks stacks = new Stacks(all, families, workers);
     return all.stream()
         .map(
             one ->
@@ -141,7 +146,11 @@ public final class Stacks {
     Map<String, Dependency> edges = new LinkedHashMap<>();
     component.dependencies().forEach(edge -> edges.put(edge.on(), edge));
     Set<String> doubtful = new HashSet<>();
-    for (Part other : Stream.concat(guesses(part), platform(part)).filter(part::meets).toList()) {
+    for (Part other :
+        Stream.concat(guesses(part), platform(part))
+            .filter(part::meets)
+            .filter(this::takesCalls)
+            .toList()) {
       if (edges.putIfAbsent(other.id(), new Dependency(other.id(), Impact.maybe())) == null
           && (part.mayBePlatform() || other.mayBePlatform())) {
         doubtful.add(other.id());
@@ -155,6 +164,7 @@ public final class Stacks {
                 part.kind(),
                 distance(part),
                 guessesCalls(part),
+                takesCalls(part),
                 Set.copyOf(doubtful),
                 component.position().proxies()))
         .build();
@@ -215,6 +225,10 @@ public final class Stacks {
       return 0;
     }
     return (backends.contains(part) ? 1 : 3) + (ENTRANCE.matcher(part.id()).matches() ? 0 : 1);
+  }
+
+  private boolean takesCalls(Part part) {
+    return !workers.contains(part.id());
   }
 
   /** A service whose calls are measured has them all, each with the impact {@code maybe}. */

@@ -39,7 +39,9 @@ final class StateMetrics {
       } else {
         deployment(workload);
       }
-      service(workload);
+      if (workload.hasService) {
+        service(workload);
+      }
       workload.pods.forEach(pod -> container(workload, pod));
     }
     namespaces.forEach((name, created) -> put("namespace_created", "namespace=" + name, created));

@@ -43,6 +43,7 @@ final class Workload {
   boolean isRollout;
 
   boolean hasDeployment = true;
+  boolean hasService = true;
   boolean answersScrapes = true;
   double requestsPerSecond = 10;
   double errorShare;
