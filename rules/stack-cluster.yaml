@@ -106,6 +106,7 @@ include:
     bind: { host: host }
   - { file: caddy.yaml, bind: { host: host, service: shop } }
   - { file: nginx-vts.yaml, bind: { host: host, service: shop } }
+  - { file: access-log.yaml, with: { log_job: mtail }, bind: { host: host } }
   - { file: php-fpm.yaml, bind: { host: host } }
   - { file: apache.yaml, bind: { host: host, service: php-fpm } }
   - { file: gatus.yaml, bind: { service: apache } }

@@ -46,6 +46,7 @@ class StackTest {
                 .collect(Collectors.joining("\n")))
         .isEqualTo(
             """
+            access-log: host warn
             agents: host warn
             alertmanager: host warn
             apache: host warn, php-fpm soft

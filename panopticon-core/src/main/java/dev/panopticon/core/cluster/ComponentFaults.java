@@ -5,7 +5,6 @@ import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.CheckClauses;
-import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.ProbeSteps;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.evidence.Signs;
@@ -192,7 +191,7 @@ final class ComponentFaults {
               : "");
     }
     if (liveness.isEmpty() && isOfWholeService(first)) {
-      return clauses.of(first) + failingSites() + (isBrief ? "" : origin());
+      return clauses.of(first) + (isBrief ? "" : origin());
     }
     if (liveness.isEmpty() || first.votes().isEmpty()) {
       return clauses.of(first) + CheckClauses.reserve(first);
@@ -234,19 +233,6 @@ final class ComponentFaults {
         && Signs.provesFault(liveness)
         && Signs.votes(liveness).expected() == 1
         && CheckClauses.isOfNodes(liveness);
-  }
-
-  /** Users know the sites of a proxy, but not the name of what counts their requests. */
-  private String failingSites() {
-    List<String> sites =
-        status.checks().stream()
-            .map(CheckStatus::measured)
-            .filter(any -> status.component().position().kind() == Kind.PROXY)
-            .filter(check -> Signs.countsFailures(check.check()))
-            .filter(check -> check.check().voters().by().equals(List.of("route")))
-            .flatMap(ComponentFaults::failingVoters)
-            .toList();
-    return sites.isEmpty() ? "" : "; it is worst for " + Text.list(sites, MAX_NAMED);
   }
 
   /**

@@ -11,11 +11,12 @@ import java.util.Optional;
 
 /** The failing check that shows best what users suffer, under a name that they know. */
 record Harm(ComponentStatus component, CheckStatus check) {
-  /** A service comes before its address, and that before the proxy that only reports on both. */
+  /** A service comes before its site or address, and those before a proxy that reports on all. */
   private static final Comparator<Harm> TELLING =
       Comparator.<Harm, Rating>comparing(harm -> harm.check().rating())
-          .thenComparing(harm -> harm.kind() != Kind.PROXY)
+          .thenComparing(harm -> harm.kind() != Kind.PROXY || Signs.isOfSites(harm.check().check()))
           .thenComparing(harm -> !Signs.isProbe(harm.check().check()))
+          .thenComparing(harm -> harm.kind() != Kind.PROXY)
           .thenComparing(harm -> StatusSummary.failedShare(harm.check()).isPresent());
 
   /** Returns the harm among some components. Of equals, it is that of the one closest to users. */

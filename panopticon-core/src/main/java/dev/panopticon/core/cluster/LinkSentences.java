@@ -1,5 +1,8 @@
 package dev.panopticon.core.cluster;
 
+import dev.panopticon.core.check.VoterStatus;
+import dev.panopticon.core.evidence.Position;
+import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.internal.text.Text;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,6 +11,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The only place that says how faults are connected. A link that is written or measured is told as
@@ -45,8 +49,25 @@ record LinkSentences(ClusterStatus status, Function<RootCause, String> fault) {
     return Text.visible((known + alsoFailing(guessed)).strip());
   }
 
-  private static String alsoFailing(List<String> ids) {
-    return ids.isEmpty() ? "" : "Also failing: " + Text.and(ids) + ".";
+  private String alsoFailing(List<String> ids) {
+    List<String> names = ids.stream().flatMap(this::whatFails).distinct().toList();
+    return names.isEmpty() ? "" : "Also failing: " + Text.and(names) + ".";
+  }
+
+  /** A probe or the reader of a log does not fail itself, but its addresses or sites do. */
+  private Stream<String> whatFails(String id) {
+    ComponentStatus component = status.component(id).orElseThrow();
+    Position position = component.component().position();
+    List<String> observed =
+        component.troubled().stream()
+            .filter(one -> Signs.isBlackboxProbe(one.check()) || Signs.isOfSites(one.check()))
+            .filter(one -> !position.isOfProxy(one.check()))
+            .flatMap(one -> one.voters().stream())
+            .filter(VoterStatus::provesFault)
+            .map(VoterStatus::displayName)
+            .limit(MAX_GUESSES)
+            .toList();
+    return observed.isEmpty() ? Stream.of(id) : observed.stream();
   }
 
   private static String faultsOf(List<ComponentStatus> components) {

@@ -106,10 +106,7 @@ final class ProxyBackends {
         status.components().stream()
             .anyMatch(
                 one -> one.component().position().isBehind(id) && one.explainedBy().contains(id));
-    return failsSoundService
-        ? ""
-        : "; the proxy answers, so the service behind it "
-            + (Signs.isLatency(check) ? "is slow" : "fails");
+    return failsSoundService ? "" : "; the proxy itself answers";
   }
 
   /** Returns the faults of the services that report all the failures of a proxy or probe. */

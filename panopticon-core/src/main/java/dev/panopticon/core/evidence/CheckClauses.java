@@ -9,6 +9,9 @@ import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.rating.Votes;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -16,6 +19,8 @@ import java.util.function.Predicate;
 
 /** Describes the failing checks of one component, in clauses without full stops. */
 public final class CheckClauses {
+
+  private static final int MAX_SITES = 3;
 
   private final String name;
   private final Predicate<VoterStatus> isOnLiveMachine;
@@ -101,6 +106,9 @@ public final class CheckClauses {
     if (check.check().meaning() == Meaning.DISCOVERY && !check.check().fault().isEmpty()) {
       return name + " " + check.check().fault() + on(check, names(bad));
     }
+    if (Signs.isOfSites(check.check()) && bad.stream().allMatch(CheckClauses::hasShare)) {
+      return ofSites(bad);
+    }
     String fault =
         check
             .fault(name)
@@ -114,6 +122,32 @@ public final class CheckClauses {
     }
     String detail = isExact ? counts(check) : Measurement.ofWorst(check.check(), bad, fault);
     return detail.isEmpty() ? fault : "%s (%s)".formatted(fault, detail);
+  }
+
+  private static boolean hasShare(VoterStatus site) {
+    return site.finding().isPresent() && site.value().orElse(0) > 0;
+  }
+
+  /** Users know the name of a site, but not that of the program that counts its requests. */
+  private static String ofSites(List<VoterStatus> failing) {
+    List<VoterStatus> sites =
+        failing.stream()
+            .sorted(
+                Comparator.comparing(VoterStatus::rating)
+                    .thenComparing(site -> site.value().orElseThrow())
+                    .reversed())
+            .toList();
+    List<String> names = names(sites);
+    BigDecimal percent =
+        BigDecimal.valueOf(100 * sites.get(0).value().orElseThrow()).round(new MathContext(2));
+    return "%s %% of the requests to %s fail%s"
+        .formatted(
+            percent.stripTrailingZeros().toPlainString(),
+            names.get(0),
+            names.size() == 1
+                ? ""
+                : ", and so do requests to "
+                    + Text.list(names.subList(1, names.size()), MAX_SITES, " and ", " and "));
   }
 
   /** The usual sentence is about the instances of a component, and does not suit whole jobs. */

@@ -113,13 +113,20 @@ function fault(cause, index, members, affected, status) {
         ? `${count(own.length, "component")} lost ${cause.nodes.length === 1 ? "an instance" : "instances"}`
         : index === 0 && worstFirst(status.causes)[0].rating !== cause.rating
           ? "Open fault"
-          : "Cause",
+          : isGuessed(affected)
+            ? "Fault"
+            : "Cause",
       `cause-${index}`,
       own,
       status.nodes,
     ),
-    list(isLoss ? depend : "Affected", `affected-${index}`, affected),
+    list(isLoss ? depend : isGuessed(affected) ? "Also failing" : "Affected", `affected-${index}`, affected),
   );
+}
+
+/** Whether only a guess ties one of some components to its cause. */
+export function isGuessed(components) {
+  return components.some((one) => one.link === "guessed");
 }
 
 /** A section with a row for each component, if there is any. */

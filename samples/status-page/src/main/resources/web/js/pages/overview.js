@@ -17,7 +17,7 @@ import { facts, firstStep, say, stateOf } from "../say.js";
 import { axis, period, stretch, strip, untilNow } from "../strip.js";
 import { count } from "../words.js";
 import { othersInTrouble } from "./clusters.js";
-import { FEW_NODES, componentRows, isBlind } from "./overview-rows.js";
+import { FEW_NODES, componentRows, isBlind, isGuessed } from "./overview-rows.js";
 import { jobs, remarks, ruleProblems } from "./overview-setup.js";
 import { teamChooser, teamRows, teamSentence } from "./overview-team.js";
 
@@ -232,7 +232,7 @@ function spread(map, status) {
   if (isBlind(status) || (!isFew && isHealthy(status))) return null;
   const drawn = isFew ? status : { ...status, causes: status.causes.slice(0, MAX_LANES) };
   return sectionWith(
-    isHealthy(status) ? "What needs what" : "How it spreads",
+    isHealthy(status) ? "What needs what" : isGuessed(status.components) ? "What fails together" : "How it spreads",
     sideLink(address("/map"), "Whole map"),
     "spread",
     absent(map) ?? graph(drawn, map.edges, { room: SIDE_WIDTH, linkTo }),

@@ -5,6 +5,7 @@ import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;
+import dev.panopticon.core.cluster.Role;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.cluster.StatusSummary;
 import dev.panopticon.core.evidence.Signs;
@@ -262,19 +263,33 @@ public final class AlertTexts {
   }
 
   /** Returns the lines on the components that fail with a root cause. */
-  private static List<String> reached(RootCause root, Optional<Cause> cause) {
+  private List<String> reached(RootCause root, Optional<Cause> cause) {
     List<String> guessed = new ArrayList<>(cause.map(Cause::affected).orElse(List.of()));
     cause.map(Cause::surelyAffected).ifPresent(guessed::removeAll);
     guessed.retainAll(root.takesDown());
-    List<String> known = root.takesDown().stream().filter(id -> !guessed.contains(id)).toList();
+    List<String> known = new ArrayList<>(root.takesDown());
+    known.removeAll(guessed);
+    List<String> warned = known.stream().filter(this::isOnlyWarned).toList();
+    known.removeAll(warned);
     List<String> lines = new ArrayList<>();
     if (!known.isEmpty()) {
       lines.add("takes down: " + String.join(", ", known));
+    }
+    if (!warned.isEmpty()) {
+      lines.add("passes a warning on to: " + String.join(", ", warned));
     }
     if (!guessed.isEmpty()) {
       lines.add("also failing: " + String.join(", ", guessed));
     }
     return lines;
+  }
+
+  /** Nothing that was measured shows such a dependent to fail. */
+  private boolean isOnlyWarned(String id) {
+    return status
+        .component(id)
+        .filter(one -> one.rating() == Rating.WARNING && one.role() == Role.AFFECTED)
+        .isPresent();
   }
 
   /** Returns the title of a cause, or only the fault if the alert is about a part of one. */

@@ -148,7 +148,7 @@ class GuideIT {
     assertThat(status.ratingOf("linux-host")).isEqualTo(Rating.HEALTHY);
     assertThat(StatusText.brief(status, Colours.OFF))
         .containsPattern("db1 +critical +root cause")
-        .containsPattern("mysql +critical +affected");
+        .containsPattern("mysql +critical +also failing");
   }
 
   /** The source must not compute {@code up} from a mount's series, as it does for a pushed job. */

@@ -2,6 +2,7 @@ package dev.panopticon.rules.internal.draft.choose;
 
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.rules.internal.counter.Metric;
+import dev.panopticon.rules.internal.counter.ServiceCounter;
 import dev.panopticon.rules.internal.counter.Shapes;
 import dev.panopticon.rules.internal.draft.part.Draft;
 import dev.panopticon.rules.internal.draft.part.Part;
@@ -9,11 +10,15 @@ import dev.panopticon.rules.internal.draft.part.Value;
 import dev.panopticon.rules.internal.draft.site.Site;
 import dev.panopticon.rules.internal.inventory.Job;
 import dev.panopticon.rules.internal.inventory.Linker;
+import dev.panopticon.rules.internal.inventory.Target;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** Finds the proxies that no pack knows, by labels that name their backends or sites. */
 final class Proxies {
+  static final String ACCESS_LOG = "access-log";
 
   private Proxies() {}
 
@@ -24,16 +29,42 @@ final class Proxies {
     Linker<Part> linker = Part.linker(parts, site);
     List<Part> marked = new ArrayList<>();
     for (Part one : parts) {
-      Part part = one;
-      if (one.has(Shapes.PACK) && site.applications().countsSites(one.job())) {
-        part = one.withKind(Kind.PROXY).withKey("title", Value.name(one.id()));
-      } else if ((one.kind() == Kind.UNKNOWN || one.has(Shapes.PACK))
-          && hasBackend(one, linker, site)) {
+      Part part = asAccessLog(one, site).orElse(one);
+      if ((part.kind() == Kind.UNKNOWN || part.has(Shapes.PACK)) && hasBackend(one, linker, site)) {
         part = one.withKind(Kind.PROXY);
       }
       marked.add(withHealth(site, part));
     }
     return draft.withParts(marked);
+  }
+
+  /** A pod that counts a single site is the web server of its workload, and stays a service. */
+  private static Optional<Part> asAccessLog(Part part, Site site) {
+    ServiceCounter counter = part.counter().filter(ServiceCounter::isFailedByLabel).orElse(null);
+    if (counter == null || site.catalogue().named(ACCESS_LOG).isEmpty()) {
+      return Optional.empty();
+    }
+    boolean isInPods = site.targets(part.jobs()).stream().anyMatch(Target::isPod);
+    return site.applications()
+        .siteLabel(counter)
+        .filter(label -> !isInPods || counter.metric().values(label).size() > 1)
+        .filter(any -> !part.job().pushes())
+        .map(
+            label ->
+                Part.of(part.id(), Kind.PROXY, List.of(), part.jobs())
+                    .withSelection(part.selection())
+                    .withPack(site, ACCESS_LOG, log -> withCounter(log, counter, label)));
+  }
+
+  private static Part withCounter(Part log, ServiceCounter counter, String siteLabel) {
+    Part told =
+        log.withSettings(log.settings().withKeys(Map.of()))
+            .withParameter("log_requests", Value.text(counter.requests()))
+            .withParameter("log_failed", Value.text(counter.failed()))
+            .withParameter("log_site", Value.name(siteLabel));
+    return counter.durations().isEmpty()
+        ? told
+        : told.withParameter("log_durations", Value.text(counter.durations()));
   }
 
   private static boolean hasBackend(Part part, Linker<Part> linker, Site site) {

@@ -42,6 +42,7 @@ final class WebServers {
 
   private Part asService(Part part) {
     if (part.kind() != Kind.PROXY
+        || part.has(Proxies.ACCESS_LOG)
         || part.packs().stream().noneMatch(one -> one.kind() == Kind.PROXY)) {
       return part;
     }

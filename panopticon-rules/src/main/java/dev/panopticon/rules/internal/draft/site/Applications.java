@@ -1,6 +1,7 @@
 package dev.panopticon.rules.internal.draft.site;
 
 import dev.panopticon.rules.internal.counter.Metric;
+import dev.panopticon.rules.internal.counter.Protocol;
 import dev.panopticon.rules.internal.counter.ServiceCounter;
 import dev.panopticon.rules.internal.counter.ServiceCounter.Fit;
 import dev.panopticon.rules.internal.counter.Shapes;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * What the {@link Shapes} show of the jobs that are no known system.
@@ -67,12 +69,18 @@ public record Applications(
     return shapes.filter(all -> all.matches("backend-health", metric)).isPresent();
   }
 
-  /** Returns whether a job counts the requests of several sites. */
-  public boolean countsSites(Job job) {
-    List<String> labels = shapes.map(all -> all.list("site-labels")).orElse(List.of());
-    return counter(job)
-        .filter(one -> labels.stream().anyMatch(label -> one.metric().values(label).size() > 1))
-        .isPresent();
+  /** Returns the label that names the site, if a counter has the requests of a web server. */
+  public Optional<String> siteLabel(ServiceCounter counter) {
+    Metric metric = counter.metric();
+    return shapes.filter(any -> counter.protocol().equals(Optional.of(Protocol.HTTP))).stream()
+        .flatMap(
+            all ->
+                Stream.concat(
+                    all.list("site-labels").stream(),
+                    all.list("site-labels-of-logs").stream()
+                        .filter(any -> all.matches("logs", metric.name()))))
+        .filter(metric.labels()::contains)
+        .findFirst();
   }
 
   /** Returns the labels in which an unknown proxy may name its backends. */

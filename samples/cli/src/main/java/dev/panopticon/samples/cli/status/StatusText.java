@@ -216,7 +216,7 @@ public final class StatusText {
   private static String briefRole(ComponentStatus component, Instant now) {
     return switch (component.role()) {
       case FINE -> "";
-      case AFFECTED, MASKED -> "affected";
+      case AFFECTED, MASKED -> component.isExplainedByGuess() ? "also failing" : "affected";
       case ROOT_CAUSE ->
           component.isRecovering()
               ? "root cause, recovering"

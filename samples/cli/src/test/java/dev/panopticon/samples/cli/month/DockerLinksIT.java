@@ -67,7 +67,7 @@ class DockerLinksIT {
     outage(List.of("shop/" + proxy, "frozen"), "no running container", news, proxy + "-shop");
     if (isCaddy) {
       reloadedAt = site.scrapes.now().getEpochSecond();
-      outage(List.of("wrong port"), "for wiki.example.org", "caddy-office");
+      outage(List.of("wrong port"), "to wiki.example.org fail", "caddy-office");
     }
 
     try (SiteServer server = new SiteServer(site.scrapes, folder)) {
@@ -88,7 +88,7 @@ class DockerLinksIT {
       String leftToProxy = rules + "  %s: { enabled: false }\n".formatted(news);
       assertThat(server.status(leftToProxy, outages.get(2).to().minus(Scrapes.INTERVAL)).causes())
           .asString()
-          .contains("the proxy answers, so the service behind it fails");
+          .contains("the proxy itself answers");
     }
   }
 

@@ -72,7 +72,7 @@ class StatusSentencesTest {
               Also failing: web.
 
               postgres  critical  root cause
-              web       critical  affected
+              web       critical  also failing
               cache     healthy
 
             'panopticon status -v' shows all reasons

@@ -3,6 +3,7 @@ package dev.panopticon.samples.statuspage.document;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;
+import dev.panopticon.core.cluster.LinkKind;
 import dev.panopticon.core.insight.Distances;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.watch.Subject;
@@ -62,6 +63,7 @@ final class ComponentRows {
         .with("blind", ComponentText.isBlind(status))
         .with("removed", status.isRemoved())
         .with("explainedBy", status.explainedBy())
+        .with("link", status.link().map(LinkKind::word))
         .with("because", status.because())
         .with("maintenance", stored.maintenance(id))
         .with(
