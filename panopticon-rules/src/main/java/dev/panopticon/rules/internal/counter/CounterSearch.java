@@ -1,5 +1,6 @@
 package dev.panopticon.rules.internal.counter;
 
+import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
@@ -54,7 +55,7 @@ public final class CounterSearch {
     return counted.contains(service);
   }
 
-  /** Returns a metric such as {@code redis_up}, if the search has shown that it is an exporter. */
+  /** Returns a metric such as {@code redis_up}, if the search has shown an exporter or a prober. */
   public Optional<String> connection(Service service) {
     return Optional.ofNullable(connections.get(service));
   }
@@ -137,7 +138,10 @@ public final class CounterSearch {
               }
               Answers.samples(answer).stream()
                   .map(one -> one.labels().metric())
-                  .filter(metric -> shapes.matches("connections", metric))
+                  .filter(
+                      metric ->
+                          shapes.matches("connections", metric)
+                              || metric.equals(Conventions.PROBE_SUCCESS))
                   .min(Comparator.naturalOrder())
                   .ifPresent(metric -> connections.put(service, metric));
               new CounterFinder(shapes, service.name(), metrics(Answers.samples(answer), targets))
@@ -158,6 +162,9 @@ public final class CounterSearch {
             .filter(label -> !label.equals(Labels.NAME))
             .collect(Collectors.toSet());
     List<Metric> all = Metric.of(series, targetLabels);
-    return all.stream().filter(one -> one.isNamedLikeCounter(all)).toList();
+    return all.stream()
+        .map(one -> new Metric(one.name(), one.series(), one.isNamedLikeCounter(all)))
+        .filter(one -> one.isCounter() || one.name().endsWith("_sum"))
+        .toList();
   }
 }

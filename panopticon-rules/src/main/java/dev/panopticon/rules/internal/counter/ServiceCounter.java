@@ -1,6 +1,8 @@
 package dev.panopticon.rules.internal.counter;
 
 import dev.panopticon.core.sample.Sample;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -34,6 +36,22 @@ public record ServiceCounter(
     UNUSED,
     /** Its counter of failures does not exist yet, and may never. */
     GUESS
+  }
+
+  /** Returns whether it counts the requests of users, by their status codes. */
+  public boolean isOfUsers() {
+    return fit == Fit.REQUESTS && protocol.isPresent();
+  }
+
+  /** Returns the parameters with which {@code service.yaml} reads it. */
+  public Map<String, String> parameters() {
+    Map<String, String> all = new LinkedHashMap<>();
+    all.put("service_requests", requests);
+    all.put("service_failed", failed);
+    all.put("service_route", route);
+    all.put("service_durations", durations);
+    all.values().removeIf(String::isEmpty);
+    return all;
   }
 
   /** Returns the requests of users since the instances started. */

@@ -1,5 +1,6 @@
 package dev.panopticon.rules.internal.counter;
 
+import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.internal.text.Names;
 import dev.panopticon.rules.internal.loader.source.Packs;
 import dev.panopticon.rules.internal.yaml.Node;
@@ -71,7 +72,8 @@ public final class Shapes {
 
   /** Returns the same, with the metrics by which exporters say whether their system answers. */
   String searchedWithConnections() {
-    return matchersFor(text("searched") + "|" + text("connections"));
+    return matchersFor(
+        text("searched") + "|" + text("connections") + "|" + Conventions.PROBE_SUCCESS);
   }
 
   private String matchersFor(String metrics) {

@@ -57,6 +57,14 @@ record BasicChecks(
   /** Some work fails because of its input, so only a higher share is an outage. */
   private static final double MAX_FAILED = 0.8;
 
+  /** The share above which the requests of users are critical, as in {@code service.yaml}. */
+  private static final double MAX_FAILED_OF_USERS = 0.05;
+
+  private static final int MIN_FAILURES = 10;
+
+  /** As in {@code service.yaml}, a restart takes less. */
+  private static final Duration RESTART = Duration.ofMinutes(1);
+
   /** What a check looks at. */
   enum Aspect {
     UP,
@@ -84,7 +92,7 @@ record BasicChecks(
           counter.requests(),
           counter.failed(),
           counter.isFailedByLabel(),
-          counter.fit() == ServiceCounter.Fit.REQUESTS);
+          counter.isOfUsers());
     }
 
     /** Returns a query that has a sample while most requests succeed. */
@@ -117,6 +125,18 @@ record BasicChecks(
         connection,
         pushes,
         requests.filter(one -> !isRated.test(one.metric())),
+        pods);
+  }
+
+  /** Returns a copy without the checks of some aspects of a scraped job. */
+  BasicChecks without(Set<Aspect> rated) {
+    return new BasicChecks(
+        name,
+        matchers,
+        scrapes.filter(any -> !rated.contains(Aspect.UP)),
+        connection,
+        pushes,
+        requests.filter(any -> !rated.contains(Aspect.REQUESTS)),
         pods);
   }
 
@@ -209,7 +229,7 @@ record BasicChecks(
             JobScope.VOTERS,
             Bands.healthy(Condition.equalTo(1)).withOtherwise(failed))
         .about(about(subject))
-        .holdTimes(holding(START));
+        .holdTimes(holding(failed == Rating.CRITICAL ? RESTART : START));
   }
 
   private Check.Builder ofPushes(String id, String presence, Rating failed) {
@@ -231,23 +251,26 @@ record BasicChecks(
     } else {
       check.failedCounter(ParsedQuery.addMatchers(matchers, counter.failed()));
     }
+    boolean isOfUsers = failed == Rating.CRITICAL && counter.isOfUsers();
     return check
         .window(WINDOW)
         .symptom(failed == Rating.CRITICAL)
         .provesHealth(false)
+        .criticalFrom(isOfUsers ? MIN_FAILURES : 0)
         .otherwise(failed)
-        .failures(MAX_FAILED)
+        .failures(isOfUsers ? MAX_FAILED_OF_USERS : MAX_FAILED)
         .about(about("Failed requests"))
         .holdTimes(holding(Duration.ofMinutes(1)));
   }
 
   private About about(String subject) {
-    return new About(
-        subject + " of " + Text.visible(name),
-        "",
-        "First: read the log of %s. Then run `panopticon init --update`, or add its job to `ignored-jobs`."
-            .formatted(Text.visible(name)),
-        Map.of());
+    String visible = Text.visible(name);
+    return new About(subject + " of " + visible, "", runbook(visible), Map.of());
+  }
+
+  static String runbook(String name) {
+    return "First: read the log of %s. Then run `panopticon init --update`, or add its job to `ignored-jobs`."
+        .formatted(name);
   }
 
   private static HoldTimes holding(Duration time) {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -24,8 +25,18 @@ import java.util.stream.Collectors;
 record BasicRating(List<Rated> jobs, Set<String> settled, Set<String> uncounted) {
   static final BasicRating NONE = new BasicRating(List.of(), Set.of(), Set.of());
 
-  /** The checks of one job, those of them that page, and the labels of such a page. */
-  record Rated(BasicChecks checks, Set<Aspect> critical, Map<String, String> labels) {}
+  /**
+   * The checks of one job.
+   *
+   * @param critical those of the basic checks that page
+   * @param labels the labels of a page
+   * @param service its component as a {@link NewService}, to which the basic checks are added
+   */
+  record Rated(
+      BasicChecks checks,
+      Set<Aspect> critical,
+      Map<String, String> labels,
+      Optional<Component> service) {}
 
   /** Returns some components, followed by these. */
   List<Component> addTo(List<Component> components) {
@@ -43,15 +54,27 @@ record BasicRating(List<Rated> jobs, Set<String> settled, Set<String> uncounted)
       } else {
         String free = Ids.free(componentId(id), taken);
         taken.add(free);
-        Component.Builder own =
-            Component.builder(free)
-                .about(About.titled("Unrated job " + Text.visible(job.checks().name())))
-                .labels(job.labels());
-        checks.forEach(own::check);
-        all.add(own.build());
+        all.add(component(free, job, checks));
       }
     }
     return UnratedJobs.withComponent(all, shared);
+  }
+
+  private static Component component(String id, Rated job, List<Check> basic) {
+    String name = Text.visible(job.checks().name());
+    Component.Builder own =
+        Component.builder(id)
+            .about(new About("Unrated job " + name, "", BasicChecks.runbook(name), Map.of()))
+            .labels(job.labels());
+    job.service()
+        .ifPresent(
+            service ->
+                own.checks(service.checks())
+                    .dependencies(service.dependencies())
+                    .position(service.position())
+                    .changes(service.changes()));
+    basic.forEach(own::check);
+    return own.build();
   }
 
   private static String componentId(String id) {
@@ -70,6 +93,9 @@ record BasicRating(List<Rated> jobs, Set<String> settled, Set<String> uncounted)
     if (parts.length == 1) {
       return settled.stream()
           .anyMatch(id -> componentId(id).equals(path) && !uncounted.contains(id));
+    }
+    if (!parts[0].equals(CatchAll.ID) && isRetired(parts[0])) {
+      return true;
     }
     for (Aspect aspect : Aspect.values()) {
       if (parts[1].endsWith(aspect.suffix())) {

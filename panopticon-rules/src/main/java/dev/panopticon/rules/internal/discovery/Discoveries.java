@@ -53,7 +53,13 @@ public final class Discoveries {
     return scope.isOnlyFailing()
         ? cluster.withDiscovery(
             new GapDiscovery(
-                new RuleGaps(rules, scope, components, Set.of(), Optional.empty()),
+                new RuleGaps(
+                    rules,
+                    scope,
+                    components,
+                    List.copyOf(rules.written().values()),
+                    Set.of(),
+                    Optional.empty()),
                 Optional.empty(),
                 BasicRating.NONE))
         : cluster.withComponents(UnratedJobs.withCheck(components, Map.of(), scope));

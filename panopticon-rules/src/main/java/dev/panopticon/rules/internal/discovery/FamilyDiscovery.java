@@ -12,6 +12,7 @@ import dev.panopticon.rules.internal.inventory.TargetCensus;
 import dev.panopticon.rules.internal.loader.Family;
 import dev.panopticon.rules.internal.loader.FamilyRules;
 import dev.panopticon.rules.internal.loader.JobScope;
+import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.Lookup;
 import dev.panopticon.rules.internal.loader.Overrides;
 import dev.panopticon.rules.internal.loader.Targets;
@@ -43,6 +44,7 @@ final class FamilyDiscovery implements Discovery {
   private final Optional<Lookups> lookups;
 
   private final List<Component> expanded;
+  private final List<LoadedComponent> loaded;
   private final GapSurvey survey;
   private final BasicRating basicChecks;
 
@@ -63,6 +65,7 @@ final class FamilyDiscovery implements Discovery {
             previous.map(last -> last.expansion));
     this.members = expansion.memberIds();
     this.expanded = expansion.components();
+    this.loaded = expansion.loaded();
     this.lookups = lookups;
     this.survey = new GapSurvey();
     this.basicChecks = BasicRating.NONE;
@@ -75,6 +78,7 @@ final class FamilyDiscovery implements Discovery {
     this.expansion = base.expansion;
     this.members = base.members;
     this.expanded = base.expanded;
+    this.loaded = base.loaded;
     this.lookups = base.lookups;
     this.survey = survey;
     this.basicChecks = basicChecks;
@@ -140,7 +144,8 @@ final class FamilyDiscovery implements Discovery {
     Set<String> ids = members.values().stream().flatMap(List::stream).collect(Collectors.toSet());
     BasicRating found =
         running.refresh(
-            new RuleGaps(rules, scope, expanded, ids, workloads.map(WorkloadDiscovery::components)),
+            new RuleGaps(
+                rules, scope, expanded, loaded, ids, workloads.map(WorkloadDiscovery::components)),
             census,
             source);
     return running.equals(survey) && found.equals(basicChecks)

@@ -1,12 +1,15 @@
 package dev.panopticon.rules.internal.discovery;
 
 import dev.panopticon.core.cluster.Component;
+import dev.panopticon.core.internal.text.Conventions;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.rules.internal.counter.CounterSearch;
+import dev.panopticon.rules.internal.counter.ServiceCounter;
+import dev.panopticon.rules.internal.discovery.BasicChecks.Aspect;
 import dev.panopticon.rules.internal.inventory.OtherControllers;
 import dev.panopticon.rules.internal.inventory.Target;
 import dev.panopticon.rules.internal.inventory.TargetCensus;
@@ -32,6 +35,7 @@ final class GapSurvey {
   private final CounterSearch counters = new CounterSearch();
   private final PushSurvey pushes = new PushSurvey();
   private final WorkSurvey work = new WorkSurvey();
+  private final Map<NewService, Optional<Component>> services = new HashMap<>();
   private Instant lastRound = Instant.EPOCH;
   private List<Component> lastComponents = List.of();
   private Set<Labels> lastTargets = Set.of();
@@ -71,6 +75,9 @@ final class GapSurvey {
     Set<Labels> listed = labels(current);
     current.addAll(pushes.targets());
     Set<Labels> all = labels(current);
+    if (!rules.components().equals(lastComponents)) {
+      services.clear();
+    }
     if (!all.equals(lastTargets) || !rules.components().equals(lastComponents)) {
       gaps = rules.in(current);
       settled = rules.settled(current, gaps).map(BasicChecks::id).collect(Collectors.toSet());
@@ -98,19 +105,27 @@ final class GapSurvey {
   private BasicRating rating(RuleGaps rules) {
     List<BasicRating.Rated> jobs = new ArrayList<>();
     Set<String> uncounted = new HashSet<>();
+    Set<NewService> current = new HashSet<>();
     for (RuleGaps.Gap gap : gaps) {
       BasicChecks checks = checks(gap, rules.scope()).withoutRequestsIf(rules::isOfRatedGraph);
       if (!checks.isEmpty()) {
+        Set<Aspect> worked = pages(gap, rules.scope()) ? work.worked(checks.name()) : Set.of();
+        Optional<NewService> service = service(gap, checks, worked);
+        service.ifPresent(current::add);
+        Optional<Component> read =
+            service.flatMap(one -> services.computeIfAbsent(one, any -> one.read(rules)));
         jobs.add(
             new BasicRating.Rated(
-                checks,
-                pages(gap, rules.scope()) ? work.worked(checks.name()) : Set.of(),
-                gap.pageLabels().orElse(Map.of())));
+                read.isPresent() ? checks.without(service.orElseThrow().aspects()) : checks,
+                worked,
+                gap.pageLabels().orElse(Map.of()),
+                read));
       }
       if (!counters.isCounted(gap.service())) {
         uncounted.add(BasicChecks.id(checks.name()));
       }
     }
+    services.keySet().retainAll(current);
     Set<String> all = new HashSet<>(settled);
     unready.forEach(
         (name, anyReady) -> {
@@ -118,10 +133,25 @@ final class GapSurvey {
           if (rules.ignores(name)) {
             all.add(BasicChecks.id(checks.name()));
           } else {
-            jobs.add(new BasicRating.Rated(checks, Set.of(), Map.of()));
+            jobs.add(new BasicRating.Rated(checks, Set.of(), Map.of(), Optional.empty()));
           }
         });
     return new BasicRating(jobs, all, uncounted);
+  }
+
+  private Optional<NewService> service(RuleGaps.Gap gap, BasicChecks checks, Set<Aspect> worked) {
+    Optional<ServiceCounter> counter =
+        counters
+            .counter(gap.service())
+            .filter(one -> one.isOfUsers() && worked.contains(Aspect.REQUESTS))
+            .filter(any -> checks.requests().isPresent());
+    boolean probes =
+        checks.connection().equals(Optional.of(Conventions.PROBE_SUCCESS))
+            && worked.contains(Aspect.CONNECTION);
+    String id = BasicChecks.id(checks.name());
+    return gap.targets()
+        .filter(any -> worked.contains(Aspect.UP))
+        .map(own -> probes ? NewService.ofProbes(id, own) : NewService.of(id, own, counter));
   }
 
   private static Set<Labels> labels(Set<Target> targets) {

@@ -46,12 +46,14 @@ import java.util.stream.Stream;
 /**
  * Compares the targets of a site with the checks of its components.
  *
+ * @param loaded those of the components that have keys
  * @param members the ids of the components that discovery has found
  */
 record RuleGaps(
     FamilyRules rules,
     JobScope scope,
     List<Component> components,
+    List<LoadedComponent> loaded,
     Set<String> members,
     Optional<WorkloadComponents> workloads) {
 
@@ -67,12 +69,14 @@ record RuleGaps(
    * @param isNew whether no written component describes them, so that they may be an exporter's
    * @param pageLabels the labels of their page; empty for a written component, whose own checks say
    *     what pages
+   * @param targets what selects them, if they are scraped targets of one job that no check reads
    */
   record Gap(
       CounterSearch.Service service,
       Optional<String> scrapes,
       boolean isNew,
-      Optional<Map<String, String>> pageLabels) {}
+      Optional<Map<String, String>> pageLabels,
+      Optional<NewService.Selection> targets) {}
 
   /** Returns the jobs and parts of jobs that no check reads, and then the services of the rules. */
   List<Gap> in(Set<Target> targets) {
@@ -85,7 +89,8 @@ record RuleGaps(
                         new CounterSearch.Service(name, matchers(own, targets), List.of()),
                         scrapes(own, targets),
                         true,
-                        Optional.of(team(own)))));
+                        Optional.of(team(own)),
+                        selection(own, targets))));
     components.forEach(
         one ->
             service(one)
@@ -96,8 +101,8 @@ record RuleGaps(
                                 service,
                                 Optional.empty(),
                                 isNew(one),
-                                Optional.of(one.labels())
-                                    .filter(any -> isNew(one) && one.pages())))));
+                                Optional.of(one.labels()).filter(any -> isNew(one) && one.pages()),
+                                Optional.empty()))));
     components.stream()
         .filter(one -> !members.contains(one.id()))
         .forEach(one -> gaps.addAll(besideExporter(one, targets)));
@@ -137,7 +142,8 @@ record RuleGaps(
               new CounterSearch.Service(name, matchers, List.of(named)),
               Optional.empty(),
               false,
-              Optional.of(team(List.of(target)))));
+              Optional.of(team(List.of(target))),
+              Optional.empty()));
     }
     return gaps;
   }
@@ -152,14 +158,18 @@ record RuleGaps(
    */
   private Map<String, String> team(List<Target> own) {
     Stream<String> known =
-        Stream.concat(Conventions.TEAM_LABELS.stream(), Conventions.NAMESPACE_LABELS.stream())
-            .flatMap(label -> values(label, own))
+        groups(own)
             .filter(
                 name -> components.stream().anyMatch(one -> name.equals(one.labels().get(TEAM))));
     return Stream.concat(values(TEAM, own), known)
         .findFirst()
         .map(name -> Map.of(TEAM, name))
         .orElse(Map.of());
+  }
+
+  private static Stream<String> groups(List<Target> own) {
+    return Stream.concat(Conventions.TEAM_LABELS.stream(), Conventions.NAMESPACE_LABELS.stream())
+        .flatMap(label -> values(label, own));
   }
 
   private static Stream<String> values(String label, List<Target> targets) {
@@ -198,6 +208,25 @@ record RuleGaps(
                 ? up + " unless on (namespace, pod) " + BATCH_PODS
                 : up)
         .filter(any -> own.stream().anyMatch(one -> !one.job().pushes()));
+  }
+
+  /** Pods that no workload owns may be those of a batch job, which the pack would not spare. */
+  private Optional<NewService.Selection> selection(List<Target> own, Set<Target> all) {
+    LabelMatcher job = matcher("job", own);
+    if (job.values().size() > 1
+        || own.stream().anyMatch(one -> one.job().pushes() || isLeftOut(one))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new NewService.Selection(
+            job.values().get(0),
+            isPartOfJob(own, all) ? matcher("instance", own).values() : List.of(),
+            groups(own).collect(Collectors.toSet())));
+  }
+
+  private static boolean isPartOfJob(List<Target> own, Set<Target> all) {
+    LabelMatcher job = matcher("job", own);
+    return all.stream().filter(one -> job.allows(one.job().label())).count() > own.size();
   }
 
   private boolean isLeftOut(Target target) {
@@ -287,9 +316,8 @@ record RuleGaps(
 
   private String matchers(List<Target> own, Set<Target> all) {
     List<LabelMatcher> matchers = new ArrayList<>(scope.where());
-    LabelMatcher job = matcher("job", own);
-    matchers.add(job);
-    if (all.stream().filter(one -> job.allows(one.job().label())).count() > own.size()) {
+    matchers.add(matcher("job", own));
+    if (isPartOfJob(own, all)) {
       matchers.add(matcher("instance", own));
     }
     return matchers.stream().map(Object::toString).collect(Collectors.joining(","));

@@ -62,6 +62,24 @@ public record Extensions(SourceFiles files, Optional<Node> clusterBy, Problems p
   }
 
   /**
+   * Returns a component that no file has, with the packs that it extends. It is empty if one of
+   * them cannot be used.
+   *
+   * @param keys maps, lists and strings
+   * @param defaults the keys that components inherit from the cluster
+   */
+  public static Optional<ComponentSource> ofKeys(String id, Map<String, ?> keys, Mapping defaults) {
+    Problems problems = new Problems();
+    Place place = Place.whole(Source.of(id, ""));
+    return new Extensions(SourceFiles.ofText(problems), defaults.get("by"), problems)
+        .resolve(
+            ComponentSource.of(id, WorkloadStandIns.keys(keys, place), place, Map.of(), Map.of()),
+            "")
+        .map(one -> one.withMap(new UpChecks(defaults.get("by"), problems).expand(one)))
+        .filter(any -> !problems.hasErrors());
+  }
+
+  /**
    * Returns the component with the content of all files that it extends, or empty if one of them
    * cannot be used.
    *

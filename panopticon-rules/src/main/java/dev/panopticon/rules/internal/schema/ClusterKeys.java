@@ -153,7 +153,7 @@ final class ClusterKeys {
                 + "job within `where` that no check selects and no member of a family is named after. "
                 + "With `failing`, it only warns while such a job is down or fails over 80% of its requests. "
                 + "The latter then also applies to a service whose counter has no series. "
-                + "With `paging`, such an outage is critical if the job has worked before, and its alert has the job's team."));
+                + "With `paging`, a job that has worked is rated like a service, and its alerts have the job's team."));
   }
 
   /** Values of parameters and declarations, by name. */

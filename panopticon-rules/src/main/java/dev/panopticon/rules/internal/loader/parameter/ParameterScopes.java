@@ -173,6 +173,23 @@ public final class ParameterScopes {
     return of(member, own(member, given::contains, reported), reported);
   }
 
+  /**
+   * Returns the parameters of a component that was added after loading. Those that no file of the
+   * cluster declares have their defaults.
+   */
+  public ParameterScope ofAdded(ComponentSource added, Problems reported) {
+    List<Parameter> declared = declared(added, reported);
+    Map<String, Entry> with = new HashMap<>(added.with());
+    for (Parameter parameter : declared) {
+      parameter
+          .byDefault()
+          .filter(any -> !shared.values().containsKey(parameter.name()))
+          .map(value -> new Entry(Scalar.of(parameter.name(), parameter.place()), value))
+          .ifPresent(entry -> with.putIfAbsent(parameter.name(), entry));
+    }
+    return of(added, new OwnParameters(with, declared, given::contains), reported);
+  }
+
   private ParameterScope of(ComponentSource component, OwnParameters own, Problems reported) {
     Map<String, Object> declared = own.values(shared, reported);
     Map<String, Object> all = new HashMap<>(ofClusterFile);

@@ -288,6 +288,15 @@ class NothingFallsOutIT {
         .toList();
   }
 
+  /** Returns the jobs whose main checks fail. */
+  private static List<String> failingJobs(ClusterStatus status) {
+    return failingChecks(status).stream()
+        .filter(id -> id.startsWith("job-"))
+        .map(id -> id.split("-", 3)[1])
+        .distinct()
+        .toList();
+  }
+
   @Test
   void outagesOfManyNewJobs_scrapedOrPushing_areFoundByAStatusAndAReplay() throws Exception {
     Instant start = site.scrapes.now();
@@ -298,10 +307,8 @@ class NothingFallsOutIT {
         runNewJobs(i / 2, start);
       }
     }
-    List<String> failing =
-        List.of("job-app39-requests", "job-otlp-requests", "job-written-requests");
-    List<String> silent =
-        List.of("job-app39-up", "job-gateway-pushes", "job-otlp-pushes", "job-written-pushes");
+    List<String> failing = List.of("app39", "otlp", "written");
+    List<String> silent = List.of("app39", "gateway", "otlp", "written");
     Map<Integer, List<String>> expected =
         Map.of(42, List.of(), 58, failing, 80, silent, 150, List.of());
     try (SiteServer server = new SiteServer(site, folder)) {
@@ -313,22 +320,23 @@ class NothingFallsOutIT {
           start,
           at.apply(150),
           round -> {
-            replayed.put(round.status().at(), failingChecks(round.status()));
+            replayed.put(round.status().at(), failingJobs(round.status()));
             round.status().faults().stream()
                 .filter(fault -> fault.rating() == Rating.CRITICAL)
                 .forEach(fault -> paged.add(fault.check()));
           });
       assertThat(paged)
+          .contains(
+              "job-app39-requests", "job-app39-up", "job-otlp-requests", "job-written-requests")
           .contains("job-otlp-pushes", "job-written-pushes")
           .doesNotContain("job-gateway-pushes");
       for (int minute : expected.keySet()) {
-        assertThat(failingChecks(server.status(written, at.apply(minute))))
+        assertThat(failingJobs(server.status(written, at.apply(minute))))
             .as("in minute %d", minute)
             .isEqualTo(expected.get(minute))
             .isEqualTo(replayed.get(at.apply(minute)));
       }
-      assertThat(replayed.values().stream().flatMap(List::stream))
-          .allMatch(id -> failing.contains(id) || silent.contains(id));
+      assertThat(replayed.values().stream().flatMap(List::stream)).allMatch(silent::contains);
       String warning = written.replace("jobs: paging", "jobs: failing");
       String ignoring = warning.replace("ignored-jobs: []", "ignored-jobs: [gateway, written]");
       assertThat(server.status(warning, at.apply(72)).summary())
@@ -362,7 +370,9 @@ class NothingFallsOutIT {
       server.replay(written, start, end, round -> replayed.add(round.status()));
       for (ClusterStatus status :
           List.of(server.status(written, end), replayed.get(replayed.size() - 1))) {
-        assertThat(status.rootCauses().stream().map(one -> one.id() + " " + one.rating().word()))
+        assertThat(status.components())
+            .filteredOn(one -> !one.rating().isHealthy())
+            .map(one -> one.component().id() + " " + one.rating().word())
             .containsExactlyInAnyOrder(
                 "unrated-job-gifts critical",
                 "unrated-job-dies critical",
