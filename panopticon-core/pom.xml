@@ -69,6 +69,7 @@
                 <include>dev/panopticon/core/cluster/BlameCounts*.class</include>
                 <include>dev/panopticon/core/cluster/BlameTrials*.class</include>
                 <include>dev/panopticon/core/cluster/Given.class</include>
+                <include>dev/panopticon/core/cluster/PlainAlertFloor*.class</include>
                 <include>dev/panopticon/core/cluster/RandomClusters.class</include>
               </includes>
             </configuration>

@@ -1,6 +1,7 @@
 package dev.panopticon.samples.cli.month;
 
 import static dev.panopticon.samples.cli.month.Expected.after;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.rating.Rating;
 import java.nio.file.Path;
@@ -151,6 +152,7 @@ class HiddenCausesIT {
       String rules = server.init(month.start());
       List<Seen> rounds = server.replay(rules, month.start(), month.now());
       month.countBlameRules("hidden-causes", server, rounds);
+      assertThat(server.unpaged()).isEmpty();
       return month.judge("hidden-causes", rules, rounds);
     }
   }

@@ -10,6 +10,7 @@ import static dev.panopticon.samples.cli.month.Program.REDIS;
 import static dev.panopticon.samples.cli.month.Program.WITHOUT_COUNTER;
 import static dev.panopticon.samples.cli.month.Program.WITHOUT_METRICS;
 import static dev.panopticon.samples.cli.month.Program.counting;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.testing.TestSize;
 import java.nio.file.Path;
@@ -93,6 +94,7 @@ class ShopMonthIT {
       String rules = server.init(month.start());
       List<Seen> rounds = server.replay(rules, month.start(), month.now());
       month.countBlameRules(name, server, rounds);
+      assertThat(server.unpaged()).isEmpty();
       return month.judge(name, rules, rounds);
     }
   }

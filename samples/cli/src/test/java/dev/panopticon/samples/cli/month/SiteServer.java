@@ -5,10 +5,8 @@ import dev.panopticon.core.cluster.BlameTrials;
 import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
-import dev.panopticon.core.sample.Answer;
-import dev.panopticon.core.sample.Query;
+import dev.panopticon.core.cluster.PlainAlertFloor;
 import dev.panopticon.core.sample.SampleSource;
-import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.StatusTracker;
 import dev.panopticon.core.watch.Timeline;
@@ -20,7 +18,6 @@ import dev.panopticon.rules.draft.ClusterDraft;
 import dev.panopticon.rules.draft.DraftException;
 import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Generation;
-import dev.panopticon.testing.PlainAlerts;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -35,13 +32,13 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /** A real Prometheus with the history of a site, and the commands that a user runs against it. */
 final class SiteServer implements AutoCloseable {
   private final ServerProcess server;
   private final PrometheusSource source;
   private final Path file;
+  private final List<String> unpaged = new ArrayList<>();
   private final Map<Enum<?>, Omission> omissions = new HashMap<>();
 
   /** The times at which a blame rule was used, and the rounds without it. */
@@ -148,7 +145,8 @@ final class SiteServer implements AutoCloseable {
   /** Rates each scrape as {@code replay} does. The end is exclusive. */
   List<Seen> replay(String rules, Instant from, Instant to) throws IOException {
     Replay replay = source.range(from, to.minus(Scrapes.INTERVAL), Scrapes.INTERVAL);
-    Map<Instant, Set<String>> plain = plainAlerts(replay);
+    PlainAlertFloor floor = new PlainAlertFloor(replay.snapshots(List.of(PlainAlertFloor.QUERY)));
+    Map<Instant, Set<String>> plain = floor.active();
     BiConsumer<Cluster, UnaryOperator<Round>> watch =
         (cluster, reviser) ->
             Timeline.revising(
@@ -159,7 +157,12 @@ final class SiteServer implements AutoCloseable {
     Viewer viewer = new Viewer(plain);
     StatusTracker changes = StatusTracker.create();
     watch.accept(
-        load(rules), tracked -> viewer.add(changes.lookUpChanges(tracked, source, () -> false)));
+        load(rules),
+        tracked -> {
+          floor.accept(tracked);
+          return viewer.add(changes.lookUpChanges(tracked, source, () -> false));
+        });
+    unpaged.addAll(floor.shortfalls());
     return viewer.rounds;
   }
 
@@ -174,6 +177,11 @@ final class SiteServer implements AutoCloseable {
       all.rounds().addAll(uses.isEmpty() ? usual : new Viewer(plain).addAll(trials.without(rule)));
     }
     return usual;
+  }
+
+  /** Describes each plain alert that has fired in a replay without a page for its subject. */
+  List<String> unpaged() {
+    return unpaged;
   }
 
   /** Returns the replays so far without each blame rule, if the counts were asked for. */
@@ -192,21 +200,6 @@ final class SiteServer implements AutoCloseable {
       throws IOException {
     Replay replay = source.range(first, last, step);
     Timeline.discovering(load(rules), replay::snapshots, replay::snapshot, step, listener);
-  }
-
-  private static Map<Instant, Set<String>> plainAlerts(Replay replay) {
-    Query query = Query.of(PlainAlerts.QUERY);
-    return replay
-        .snapshots(List.of(query))
-        .collect(
-            Collectors.toMap(
-                Snapshot::at,
-                one ->
-                    one.answer(query) instanceof Answer.Samples found
-                        ? found.samples().stream()
-                            .map(sample -> sample.labels().toString())
-                            .collect(Collectors.toSet())
-                        : Set.of()));
   }
 
   private static int pages(NotificationCount pager) {

@@ -119,6 +119,7 @@ class TravelMonthIT {
       String updated = server.update(rules, update);
       rounds.addAll(server.replay(updated, update, month.now()));
       month.countBlameRules("travel", server, rounds);
+      assertThat(server.unpaged()).isEmpty();
       return month.judge("travel", updated, rounds);
     }
   }

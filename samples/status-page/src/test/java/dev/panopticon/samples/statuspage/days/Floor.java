@@ -1,27 +1,27 @@
 package dev.panopticon.samples.statuspage.days;
 
+import dev.panopticon.core.cluster.PlainAlertFloor;
 import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.rating.Rating;
-import dev.panopticon.core.sample.Answer;
-import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.prometheus.Replay;
 import dev.panopticon.testing.PlainAlerts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Compares the pages of a recording with those of the {@link PlainAlerts}. */
 final class Floor {
   private final NavigableMap<Instant, Set<String>> active = new TreeMap<>();
   private final List<Round> rounds;
+  private final PlainAlertFloor bySubject;
 
   /**
    * Evaluates the plain alerts.
@@ -30,18 +30,18 @@ final class Floor {
    */
   Floor(Replay replay, List<Round> rounds, Predicate<Instant> isAway) {
     this.rounds = rounds;
-    Query query = Query.of(PlainAlerts.QUERY);
-    replay
-        .snapshots(List.of(query))
-        .forEach(
-            one ->
-                active.put(
-                    one.at(),
-                    !isAway.test(one.at()) && one.answer(query) instanceof Answer.Samples found
-                        ? found.samples().stream()
-                            .map(sample -> sample.labels().toString())
-                            .collect(Collectors.toSet())
-                        : Set.of()));
+    bySubject =
+        new PlainAlertFloor(
+            replay
+                .snapshots(List.of(PlainAlertFloor.QUERY))
+                .map(one -> isAway.test(one.at()) ? one.with(Map.of()) : one));
+    active.putAll(bySubject.active());
+    rounds.forEach(bySubject::accept);
+  }
+
+  /** Describes each plain alert that has fired without a page for its subject. */
+  List<String> unpaged() {
+    return bySubject.shortfalls();
   }
 
   /**

@@ -53,6 +53,11 @@ class PressIT {
     }
   }
 
+  @Test
+  void eachPlainAlert_hasAPageForItsSubject() {
+    assertThat(floor.unpaged()).isEmpty();
+  }
+
   @ParameterizedTest
   @CsvSource({
     "10:04:33, 10:07:48, news, daily-wordpress",

@@ -178,6 +178,7 @@ class RecordedDaysIT {
                 Instant.ofEpochSecond(lane.calm()), Instant.ofEpochSecond(lane.end()), INTERVAL),
             rounds,
             lane::isAway);
+    softly.assertThat(floor.unpaged()).as("%s", lane).isEmpty();
     // A recording of Kubernetes with a single team has the name of its namespace. On Docker, the
     // team is the project.
     String team =
