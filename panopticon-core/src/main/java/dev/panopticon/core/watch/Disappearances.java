@@ -157,7 +157,8 @@ final class Disappearances {
                 suspect.isGone()
                     ? follows(one, suspect.at())
                         || blames(one, subject)
-                        || one.component().equals(subject.component())
+                        || (one.component().equals(subject.component())
+                            && !precedes(one, suspect.at()))
                     : suspect.isStarting() && blames(one, subject))
         .filter(this::isSymptom)
         .filter(
@@ -209,6 +210,11 @@ final class Disappearances {
     return !symptom.isFirstSeen()
         && !symptom.since().isBefore(disappearance.minus(MAX_LEAD))
         && !symptom.since().isAfter(disappearance.plus(MAX_DELAY));
+  }
+
+  /** A workload is often removed because it fails, and those failures are no effect of that. */
+  private static boolean precedes(Fault symptom, Instant disappearance) {
+    return !symptom.isFirstSeen() && symptom.since().isBefore(disappearance.minus(MAX_LEAD));
   }
 
   private static boolean blames(Fault fault, Subject suspect) {

@@ -128,7 +128,18 @@ record IncidentChoice(Observation round, Blame blame, List<TrackedIncident> inci
     return failure.incident == null
         && incident.wasAnnounced
         && !round.isWithin(limit, Times.max(failure.since, incident.pagedAt))
-        && !repeatsPagedFailures(failure, incident);
+        && !repeatsPagedFailures(failure, incident)
+        && !hasLastedSincePage(failure.place, incident);
+  }
+
+  /** A check may have been a part of an outage until the check that paged was removed. */
+  private boolean hasLastedSincePage(Place place, TrackedIncident incident) {
+    return incident.alerts.containsKey(place.component())
+        && round.check(place).filter(one -> one.rating() == Rating.CRITICAL).isPresent()
+        && round
+            .ratings
+            .since(place.component(), place.check())
+            .isBefore(incident.pagedAt.plus(round.sameFault()));
   }
 
   /** Returns whether a check counts failed requests that have paged, and outlasted the gap. */

@@ -7,12 +7,13 @@ import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.incident.Failure.History;
 import dev.panopticon.core.incident.Failure.Place;
 import dev.panopticon.core.incident.Incident.Reason;
+import dev.panopticon.core.internal.traffic.Window;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Promise 3: finds the critical failures that have got much worse since their page. */
 record Worsening(Observation round, Acknowledgements acknowledgements) {
@@ -40,7 +41,7 @@ record Worsening(Observation round, Acknowledgements acknowledgements) {
   /** Notes what this round shows of a failure, so that the same change does not page twice. */
   void remember(TrackedFailure failure, Instant pagedAt) {
     int known = failure.percent;
-    int now = percent(failure.place);
+    int now = percent(failure);
     History history = failure.history;
     if (history.briefOutages() == 0 || hasBecomeLasting(failure) || isWorseThanBefore(failure)) {
       failure.history = Recurrence.anew(history.pages(), Math.max(history.percent(), now));
@@ -86,7 +87,7 @@ record Worsening(Observation round, Acknowledgements acknowledgements) {
   /** Returns whether a failure is much worse than the brief outages before it. */
   boolean isWorseThanBefore(TrackedFailure failure) {
     return failure.history.briefOutages() > 0
-        && isMuchWorse(percent(failure.place), failure.history.percent());
+        && isMuchWorse(percent(failure), failure.history.percent());
   }
 
   /**
@@ -123,7 +124,7 @@ record Worsening(Observation round, Acknowledgements acknowledgements) {
   private boolean hasBecomeTotal(TrackedFailure failure, Instant pagedAt) {
     return failure.percent > 0
         && !isFilling(failure, pagedAt)
-        && isMuchWorse(percent(failure.place), failure.percent)
+        && isMuchWorse(percent(failure), failure.percent)
         && (!wasJustTotal(failure) || isAcknowledgedSince(failure.improvedAt, failure));
   }
 
@@ -140,7 +141,7 @@ record Worsening(Observation round, Acknowledgements acknowledgements) {
 
   /** Returns whether a new failure is total, while those of its alert so far were all partial. */
   boolean isFirstTotal(TrackedFailure failure, List<TrackedFailure> others, Instant pagedAt) {
-    int percent = percent(failure.place);
+    int percent = percent(failure);
     return others.stream()
         .filter(TrackedFailure::isCritical)
         .allMatch(one -> isMuchWorse(percent, one.percent) && !isFilling(one, pagedAt));
@@ -170,23 +171,39 @@ record Worsening(Observation round, Acknowledgements acknowledgements) {
             Times.min(filling, range.plus(Times.SCRAPE.multipliedBy(2))), failure.since);
   }
 
-  /** Returns the share of the requests that fail at a place, or else that of its instances. */
-  private int percent(Place place) {
+  /**
+   * Returns the share of the requests that fail, or else that of the instances. Without new
+   * requests it stays as it was, whatever leaves the longer windows.
+   */
+  private int percent(TrackedFailure failure) {
+    Place place = failure.place;
     CheckStatus check = round.check(place).orElse(null);
     if (check == null) {
       return 100;
     }
-    Stream<VoterStatus> voters =
+    List<VoterStatus> voters =
         place.target().isEmpty()
-            ? check.voters().stream()
-            : round.voter(check, place.target()).stream();
+            ? check.voters()
+            : round.voter(check, place.target()).stream().toList();
+    if (failure.percent > 0
+        && !voters.isEmpty()
+        && voters.stream().allMatch(Worsening::hasOnlyOldRequests)) {
+      return failure.percent;
+    }
     double share =
-        voters
+        voters.stream()
             .filter(one -> !one.isIdle())
             .mapToDouble(one -> share(check.check(), one))
             .average()
             .orElse(1);
     return (int) Math.ceil(100 * share);
+  }
+
+  private static boolean hasOnlyOldRequests(VoterStatus voter) {
+    Map<String, Double> counts = voter.values();
+    return voter.provesFault()
+        && counts.containsKey(Window.LONG.name(Window.REQUESTS))
+        && counts.getOrDefault(Window.recent(Duration.ZERO).name(Window.REQUESTS), 0.0) == 0;
   }
 
   private static double share(Check check, VoterStatus voter) {

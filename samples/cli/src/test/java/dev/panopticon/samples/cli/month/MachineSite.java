@@ -60,6 +60,10 @@ final class MachineSite {
     return host;
   }
 
+  void remove(Host host) {
+    hosts.remove(host);
+  }
+
   Probe probe(String job, String url) {
     Probe probe = new Probe();
     probe.job = job;
