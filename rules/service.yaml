@@ -153,5 +153,6 @@ checks:
       or http_requests_in_progress{job="${service_job}"} or http_server_requests_active_seconds_count{job="${service_job}"}
       or http_server_requests_active_seconds_gcount{job="${service_job}"}) >= 5
     window: short_window
+    healthy: 0            # whatever its usual traffic is, because a new service has none
     else: critical
     for: 30s

@@ -51,6 +51,20 @@ tests:
       'http_requests_in_progress{job="shop",instance="s1:8080"}': 1x154 40x5
       'http_requests_in_progress{job="shop",instance="s2:8080"}': 1x154 40x5
     expect: { service/hanging: critical }
+  no request ends, ten minutes after the start:
+    parameters: *usual
+    series:
+      'shop_replies_total{route="/cart"}': 0+600x20 12000x139
+      'http_requests_in_progress{job="shop",instance="s1:8080"}': 1x20 200x139
+    steps:
+      - { at: 9m, expect: { service/hanging: healthy } }
+      - { at: 12m }
+      - { at: 13m, expect: { service/hanging: critical } }
+      - { at: 70m, expect: { service/hanging: critical } }
+  requests are in progress, and their counter has another name:
+    parameters: { service_job: shop, service_requests: shop_answers_total }
+    series: { 'http_requests_in_progress{job="shop",instance="s1:8080"}': 40x160 }
+    expect: { service/hanging: healthy }
   its callers cannot connect:
     parameters: *usual
     series:

@@ -9,6 +9,8 @@ spring:
 
 management:
   endpoints.web.exposure.include: health, metrics, prometheus
+  # The requests in progress, by which `Till` sees a hang. Spring Boot 4.2 leaves them out by default.
+  metrics.observations.include-active-long-task-timer: true
   endpoint.health:
     # Explanations name hosts and what is wrong with them: 'when-authorized' where strangers can ask.
     show-details: always

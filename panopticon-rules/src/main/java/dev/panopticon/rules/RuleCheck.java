@@ -135,7 +135,7 @@ final class RuleCheck {
         given -> {
           Problems problems = new Problems();
           Discoveries.loader(problems).checkComponent(file, given);
-          return problems;
+          return lintedOn.isPresent() || problems.hasErrors() ? problems : new Problems();
         });
   }
 

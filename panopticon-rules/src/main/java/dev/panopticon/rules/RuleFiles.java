@@ -19,6 +19,7 @@ import dev.panopticon.rules.problem.Problem;
 import dev.panopticon.rules.problem.Problems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
@@ -198,13 +199,17 @@ public final class RuleFiles {
    * <pre>
    * maintenance:
    *   - { node: node3, to: 2026-12-21T16:00:00Z, by: anna, comment: kernel update }
+   *   - { node: db1, every: day, from: "23:30", to: "00:30", zone: Europe/Berlin }
    * </pre>
+   *
+   * <p>A window with {@code every} recurs. The result has its times from a week ago to a week from
+   * now, so a program that runs for longer must read the file again.
    *
    * @throws RuleFilesException if the file contains an error; the exception lists all problems
    */
   public static List<NodeMaintenance> maintenance(Path file) {
     Problems problems = new Problems();
-    List<NodeMaintenance> maintenance = new MaintenanceReader(problems).read(file);
+    List<NodeMaintenance> maintenance = new MaintenanceReader(problems, Instant.now()).read(file);
     if (problems.hasErrors()) {
       throw new RuleFilesException(problems.sorted());
     }

@@ -70,9 +70,12 @@ class TimesInRulesTest {
       delimiter = '|',
       textBlock =
           """
-          14 | value < 1.5h | invalid number '1.5h'
+          14 | value < 1.5h | invalid duration '1.5h'; write 1h30m
+          14 | value < 90min | invalid duration '90min'; write 90m
+          14 | value < 0.5days | invalid duration '0.5days'; write 12h
+          14 | value < 100 % - 5% | write 100% for a percentage
           14 | value < 30m1h | invalid number
-          14 | value < 14days | invalid number '14days'
+          14 | value < 14days | invalid duration '14days'; write 14d
           { type: number, default: 2 * 7d } | value < days | '7d' has a unit, but a plain number is expected here
           """)
   void duration_thatIsMalformedOrHasNoPlace_isRefused(String days, String healthy, String error) {

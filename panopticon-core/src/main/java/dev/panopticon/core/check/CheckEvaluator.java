@@ -127,7 +127,7 @@ final class CheckEvaluator {
 
   /** Lists the voters without grouping samples, if each voter has exactly one sample. */
   private List<VoterStatus> voterOfEach(SampleList samples) {
-    VoterEvaluator rater = new VoterEvaluator(check, hosts, new StaleSamples(snapshot.at()));
+    VoterEvaluator rater = new VoterEvaluator(check, hosts, snapshot);
     IntFunction<String> names = hosts.labels(samples, check.voters().by().get(0));
     return IntStream.range(0, samples.size())
         .mapToObj(i -> rater.rateOnly(names.apply(i), samples, i))
@@ -177,7 +177,7 @@ final class CheckEvaluator {
   }
 
   private Map<Object, VoterStatus> vote(VoterSamples samplesByVoter) {
-    VoterEvaluator rater = new VoterEvaluator(check, hosts, new StaleSamples(snapshot.at()));
+    VoterEvaluator rater = new VoterEvaluator(check, hosts, snapshot);
     Map<Object, VoterStatus> voters = new LinkedHashMap<>();
     samplesByVoter.forEach((voter, ofVoter) -> voters.put(voter, rater.rate(voter, ofVoter)));
     rater.expectation().ifPresent(remarks::add);

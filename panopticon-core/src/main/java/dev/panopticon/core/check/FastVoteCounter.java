@@ -75,8 +75,7 @@ final class FastVoteCounter {
   /** Counts all votes, and returns false if the fast path cannot handle these samples. */
   private boolean isCounted(Check check, SampleList samples) {
     voters.begin(check.silence());
-    VoterEvaluator.RowEvaluator rater =
-        new VoterEvaluator.RowEvaluator(check, hosts, snapshot.at());
+    VoterEvaluator.RowEvaluator rater = new VoterEvaluator.RowEvaluator(check, hosts, snapshot);
     String column = hosts.source(check.voters().by().get(0));
     for (int i = 0; i < samples.size(); i++) {
       rater.row().sample(samples, i);

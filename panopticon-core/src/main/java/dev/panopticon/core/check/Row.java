@@ -1,8 +1,11 @@
 package dev.panopticon.core.check;
 
 import dev.panopticon.core.check.Question.Fold;
+import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
+import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.SampleList;
+import dev.panopticon.core.sample.Snapshot;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -35,6 +38,9 @@ public final class Row {
 
   /** The year 2000. Snapshots without a time, such as those of rule tests, are of 1970. */
   private static final Instant FIRST_TIME = Instant.ofEpochSecond(946_684_800);
+
+  /** Only a source with a clock answers this, such as the series of a test, which begin in 1970. */
+  private static final Query CLOCK = Query.of("time()");
 
   private final double[] numbers;
 
@@ -73,13 +79,19 @@ public final class Row {
   }
 
   /** Returns a row of zeros, to be filled with samples of a snapshot at this time. */
-  static Row of(Question question, HostLabel hosts, Instant at) {
+  static Row of(Question question, HostLabel hosts, double now) {
     int names = question.names().size();
     int queried = names - (question.value().isPresent() ? 1 : 0);
     Labels[] series = queried == 1 ? NO_SERIES : new Labels[queried];
     Arrays.fill(series, Labels.none());
-    double now = at.isBefore(FIRST_TIME) ? Double.NaN : at.getEpochSecond();
     return new Row(new double[names], series, hosts, question.isAboutOneNumber(), now);
+  }
+
+  /** Returns the value of {@code now}. An early time counts only if the source confirms it. */
+  static double nowOf(Snapshot snapshot) {
+    return snapshot.at().isBefore(FIRST_TIME) && !(snapshot.answer(CLOCK) instanceof Answer.Samples)
+        ? Double.NaN
+        : snapshot.at().getEpochSecond();
   }
 
   /**

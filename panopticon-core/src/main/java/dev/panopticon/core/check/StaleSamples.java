@@ -18,10 +18,6 @@ final class StaleSamples {
     this.now = now;
   }
 
-  Instant now() {
-    return now;
-  }
-
   /** Returns the samples, with NaN as the value of those that are too old or of unknown age. */
   List<Sample> usable(List<Sample> samples, Input input) {
     return input.maxAge().isEmpty()

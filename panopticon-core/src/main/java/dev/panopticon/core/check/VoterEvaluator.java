@@ -8,7 +8,7 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.SampleList;
-import java.time.Instant;
+import dev.panopticon.core.sample.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -39,11 +39,11 @@ final class VoterEvaluator {
   private final List<String> unexpected = new ArrayList<>();
   private int unexpectedCount;
 
-  VoterEvaluator(Check check, HostLabel hosts, StaleSamples staleSamples) {
+  VoterEvaluator(Check check, HostLabel hosts, Snapshot snapshot) {
     this.check = check;
     this.hosts = hosts;
-    this.staleSamples = staleSamples;
-    this.rows = new RowEvaluator(check, hosts, staleSamples.now());
+    this.staleSamples = new StaleSamples(snapshot.at());
+    this.rows = new RowEvaluator(check, hosts, snapshot);
     Question question = check.question();
     this.isPlain =
         question.inputs().size() == 1
@@ -211,8 +211,8 @@ final class VoterEvaluator {
     /** Gives the reason why the samples at an index are too old, or an empty string. */
     private IntFunction<String> tooOld = place -> "";
 
-    RowEvaluator(Check check, HostLabel hosts, Instant at) {
-      this(check, Row.of(check.question(), hosts, at));
+    RowEvaluator(Check check, HostLabel hosts, Snapshot snapshot) {
+      this(check, Row.of(check.question(), hosts, Row.nowOf(snapshot)));
     }
 
     private RowEvaluator(Check check, Row row) {

@@ -3,6 +3,7 @@ package dev.panopticon.core.cluster;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.CheckClauses;
+import dev.panopticon.core.evidence.RefillingWindows;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
@@ -116,6 +117,11 @@ public final class StatusSummary {
             .filter(Answer.Failed.class::isInstance)
             .map(Answer.Failed.class::cast)
             .toList();
+    if (failures.isEmpty()
+        && RefillingWindows.areOnlyFailure(
+            status.components().stream().flatMap(one -> one.checks().stream()).toList())) {
+      return "The source of samples answers, but the ranges of some checks are still filling";
+    }
     return !failures.isEmpty() && failures.stream().allMatch(StatusSummary::needsMoreSamples)
         ? "The samples are not enough for all checks"
         : "The source of samples fails";

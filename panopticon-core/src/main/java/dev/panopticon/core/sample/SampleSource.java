@@ -2,6 +2,8 @@ package dev.panopticon.core.sample;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -30,6 +32,19 @@ public interface SampleSource {
    */
   static SampleSource ofExposition(String job, String instance, Supplier<String> text) {
     return new ExpositionSource(new Target(job, instance), text);
+  }
+
+  /**
+   * Returns a source like {@link #ofExposition(String, String, Supplier)} that takes the time of
+   * each fetch from the given clock. A test can move that clock, and so fill a range without
+   * waiting. If the clock is set back, the source forgets its scrapes.
+   *
+   * @throws IllegalArgumentException if the job or the instance is blank
+   */
+  static SampleSource ofExposition(
+      String job, String instance, Supplier<String> text, InstantSource clock) {
+    return new ExpositionSource(new Target(job, instance), text)
+        .withClock(clock.withZone(ZoneOffset.UTC));
   }
 
   /**

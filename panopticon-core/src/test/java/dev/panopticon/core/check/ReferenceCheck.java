@@ -248,7 +248,7 @@ final class ReferenceCheck {
   }
 
   private Vote vote(List<Sample> numbers, List<Labels> labels) {
-    Row row = Row.of(question, new HostLabel(HOST_LABEL), Given.NOON);
+    Row row = Row.of(question, new HostLabel(HOST_LABEL), Given.NOON.getEpochSecond());
     boolean isFolded = question.fold().isPresent() || question.inputs().get(0).split().isPresent();
     row.labels(isFolded ? labels : List.of(numbers.get(0).labels()));
     for (int i = 0; i < numbers.size(); i++) {

@@ -33,7 +33,7 @@ record Aggregation(boolean keeps, List<String> labels, Optional<String> maker) {
         : Optional.empty();
   }
 
-  private static Optional<Aggregation> of(Call call) {
+  static Optional<Aggregation> of(Call call) {
     if (MAKERS.contains(call.name())) {
       return Optional.of(
           new Aggregation(true, equalLabels(call).toList(), Optional.of(call.name())));

@@ -8,8 +8,10 @@ import dev.panopticon.rules.internal.loader.Components;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedCheck;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.loader.QueryLocation;
+import dev.panopticon.rules.internal.loader.TransientNames;
 import dev.panopticon.rules.internal.loader.WorkloadRules;
 import dev.panopticon.rules.internal.loader.source.ExtendedFile;
+import dev.panopticon.rules.internal.loader.source.ShippedPacks;
 import dev.panopticon.rules.internal.suppress.Findings;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
@@ -34,7 +36,16 @@ record ComponentLint(LintedCluster cluster) {
     cluster.components().forEach(this::droppedUp);
     cluster.components().forEach(this::machines);
     cluster.components().forEach(this::members);
+    cluster.components().forEach(this::transientNames);
     orphans();
+  }
+
+  private void transientNames(LoadedComponent component) {
+    TransientNames.reportUnread(
+        component,
+        (place, message) ->
+            findings(component, ShippedPacks.contain(place))
+                .add(Code.INEFFECTIVE_KEY, place, message));
   }
 
   private void nothing(LoadedComponent component) {

@@ -78,9 +78,43 @@ final class WrongQuantityLint implements CheckLint {
                       .formatted(one.writtenLabel(), one.writtenValue()))
           .orElse("");
     }
+    if (part instanceof Call call && !call.operands().isEmpty()) {
+      return ofCall(call.name(), call.operands().get(call.operands().size() - 1));
+    }
     return (part instanceof Binary ratio && ratio.operator().equals("/"))
         ? ofRatio(ratio, query)
         : "";
+  }
+
+  private static String ofCall(String function, PromqlExpression argument) {
+    return switch (function) {
+      case "delta" ->
+          argument.bare() instanceof Range range && !range.isSubquery() && isCounter(metric(range))
+              ? "delta() is for gauges, and is negative after a restart resets this counter; write increase()"
+              : "";
+      case "histogram_quantile", "histogram_fraction" ->
+          dropsBounds(argument.bare())
+              ? "the aggregation drops the label 'le', so %s() returns nothing; keep it, as in `sum by (le)`"
+                  .formatted(function)
+              : "";
+      default -> "";
+    };
+  }
+
+  private static boolean isCounter(String metric) {
+    return metric.matches("[^:]*_(total|bucket)");
+  }
+
+  private static boolean dropsBounds(PromqlExpression buckets) {
+    if (!(buckets instanceof Call call) || !metric(buckets).endsWith("_bucket")) {
+      return false;
+    }
+    // VictoriaMetrics has buckets of its own, with the label vmrange.
+    return call.isAggregation()
+        && (Aggregation.of(call)
+                .filter(one -> !one.has("le") && !one.labels().contains("vmrange"))
+                .isPresent()
+            || call.operands().stream().anyMatch(inner -> dropsBounds(inner.bare())));
   }
 
   private static String ofRatio(Binary ratio, ParsedQuery query) {

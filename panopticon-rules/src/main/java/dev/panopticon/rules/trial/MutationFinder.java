@@ -16,7 +16,6 @@ import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;
 import dev.panopticon.rules.internal.yaml.Node.Scalar;
-import dev.panopticon.rules.problem.Place;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -88,6 +87,44 @@ final class MutationFinder {
     finder.inherited(Mutation.CLUSTER, rules.root());
     rules.components().forEach(finder::component);
     return finder.found;
+  }
+
+  /** Returns the changes of functions, aggregations and ranges, which {@link #in} leaves out. */
+  static List<Mutation> ofFunctions(LoadedCluster rules) {
+    List<Mutation> found = new ArrayList<>();
+    for (LoadedComponent component : rules.components()) {
+      Mapping checks = component.source().map().section(Mutation.CHECKS);
+      for (LoadedCheck loaded : component.checks()) {
+        String id = loaded.id().text();
+        List<String> keys = List.of(component.component().id(), Mutation.CHECKS, id);
+        Mapping check = checks.section(id);
+        check.get("query").ifPresent(one -> found.addAll(ofFunctions(with(keys, "query"), one)));
+        for (Entry one : check.section("queries")) {
+          found.addAll(ofFunctions(with(with(keys, "queries"), one.name()), one.value()));
+        }
+      }
+    }
+    return found;
+  }
+
+  private static List<Mutation> ofFunctions(List<String> keys, Node query) {
+    return query instanceof Scalar text
+        ? mutations(keys, text, QueryMutants.ofFunctions(text.text()))
+        : List.of();
+  }
+
+  private static List<Mutation> mutations(
+      List<String> keys, Scalar query, List<QueryMutants.Changed> changes) {
+    return changes.stream()
+        .map(
+            one ->
+                new Mutation(
+                    keys,
+                    one.text(),
+                    query.place(one.start(), one.length()),
+                    one.before(),
+                    one.after()))
+        .toList();
   }
 
   /** The cluster file comes first, because its value overrides defaults. */
@@ -356,10 +393,7 @@ final class MutationFinder {
         }
       }
       if (changesQueries) {
-        for (QueryMutants.Changed changed : QueryMutants.of(text.text())) {
-          Place place = text.place(changed.start(), changed.length());
-          found.add(new Mutation(keys, changed.text(), place, changed.before(), changed.after()));
-        }
+        found.addAll(mutations(keys, text, QueryMutants.of(text.text())));
       }
     }
   }

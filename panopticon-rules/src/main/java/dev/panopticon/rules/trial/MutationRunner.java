@@ -85,9 +85,20 @@ final class MutationRunner {
   }
 
   List<Mutant> mutants(Consumer<Mutant> onTried) {
+    return tryEach(MutationFinder.in(original.original(), hasSeries), onTried);
+  }
+
+  /** Only a test with series runs the queries, and so can notice a wrong function. */
+  List<Mutant> functionMutants(Consumer<Mutant> onTried) {
+    return hasSeries
+        ? tryEach(MutationFinder.ofFunctions(original.original()), onTried)
+        : List.of();
+  }
+
+  private List<Mutant> tryEach(List<Mutation> mutations, Consumer<Mutant> onTried) {
     EquivalentMutations equivalent = new EquivalentMutations(original.original().cluster());
     List<Mutant> mutants = new ArrayList<>();
-    for (Mutation mutation : MutationFinder.in(original.original(), hasSeries)) {
+    for (Mutation mutation : mutations) {
       Optional<ChangedParts> changed = original.apply(mutation);
       if (changed.isEmpty() || equivalent.isEquivalent(mutation, changed.get())) {
         continue; // the loader rejects it, or no test could ever notice it

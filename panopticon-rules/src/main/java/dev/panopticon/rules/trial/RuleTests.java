@@ -1,5 +1,6 @@
 package dev.panopticon.rules.trial;
 
+import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.RuleFilesException;
 import dev.panopticon.rules.internal.loader.source.ClientFiles;
@@ -35,6 +36,8 @@ import java.util.stream.Stream;
  */
 public final class RuleTests {
   private static final Pattern RULES = Pattern.compile("(?m)^[\"']?panopticon[\"']?\\s*:");
+
+  private static final int MAX_NAMED = 10;
 
   private final List<RuleTest> tests;
 
@@ -252,5 +255,33 @@ public final class RuleTests {
    */
   public List<Mutant> mutants(Consumer<Mutant> onTried) {
     return MutationRunner.of(tests, onTried);
+  }
+
+  /**
+   * Runs further mutation tests, which change the functions, aggregations and ranges of queries,
+   * such as {@code delta} for {@code increase}. They are no part of {@link #mutants()}. Rules whose
+   * tests have no series have none.
+   *
+   * @param onTried gets each result as soon as it is known
+   */
+  public List<Mutant> functionMutants(Consumer<Mutant> onTried) {
+    return MutationRunner.runnersOf(tests).stream()
+        .flatMap(runner -> runner.functionMutants(onTried).stream())
+        .toList();
+  }
+
+  /**
+   * Returns only the tests with this name. Several files can each have one.
+   *
+   * @throws IllegalArgumentException if no test has the name
+   */
+  public RuleTests named(String name) {
+    List<RuleTest> named = tests.stream().filter(test -> test.name().equals(name)).toList();
+    if (named.isEmpty()) {
+      List<String> names = tests.stream().map(test -> "'" + test.name() + "'").distinct().toList();
+      throw new IllegalArgumentException(
+          "no test is named '%s'; the tests are %s".formatted(name, Text.list(names, MAX_NAMED)));
+    }
+    return new RuleTests(named);
   }
 }

@@ -141,6 +141,8 @@ record TestSamples(
     Snapshot given = unchanged(cluster);
     Map<Query, Answer> answers = new LinkedHashMap<>();
     given.answers().forEach((query, answer) -> answers.put(query, aged(query, answer, given.at())));
+    // Series have a clock, which gives `now` a value.
+    series.ifPresent(all -> answers.putAll(all.fetch(List.of(Query.of("time()")), at).answers()));
     Scenario scenario =
         Scenario.of(cluster, new Snapshot(at, answers, given.remarks(), given.replicas()));
     for (Change change : changes) {

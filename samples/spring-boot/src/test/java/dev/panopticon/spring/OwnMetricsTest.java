@@ -6,12 +6,18 @@ import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.SampleSource;
+import dev.panopticon.core.watch.Panopticon;
+import dev.panopticon.core.watch.Watch;
 import dev.panopticon.rules.RuleFiles;
+import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 /** An application rates its own Micrometer registry. */
@@ -44,6 +50,45 @@ class OwnMetricsTest {
     assertThat(status.ratingOf("shop/garbage-collection")).isEqualTo(Rating.HEALTHY);
     registry.gauge("jvm.gc.overhead", registry, any -> 0.8);
     assertThat(cluster.evaluate(own).summary()).contains("is busy with garbage collection");
+  }
+
+  @Test
+  void shippedFile_isWatchedAsInTheGuide() throws Exception {
+    PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    SampleSource source = SampleSource.ofExposition("shop", "shop1", registry::scrape);
+    Watch watch = Panopticon.of(RuleFiles.load("classpath:own-service.yaml"), source).start();
+
+    try (watch) {
+      watch.awaitFirstRound(Duration.ofSeconds(30));
+      assertThat(watch.status().ratingOf("service/up")).isEqualTo(Rating.HEALTHY);
+    }
+  }
+
+  @Test
+  void fileThatExtendsTheShippedOne_ratesATimerWithoutWaiting() {
+    Cluster cluster =
+        RuleFiles.parse(
+            "shop.yaml",
+            """
+            panopticon: 1
+            extends: classpath:own-service.yaml
+            cluster: shop
+            parameters: { service_latency: 0.3, service_streams: 50 }
+            """,
+            Map.of());
+    PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    Timer timer = registry.timer("http.server.requests", "uri", "/pay", "status", "200");
+    AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
+    SampleSource source = SampleSource.ofExposition("shop", "shop1", registry::scrape, now::get);
+
+    ClusterStatus status = cluster.evaluate(source);
+    for (int poll = 0; poll < 5; poll++) {
+      timer.record(Duration.ofMillis(500));
+      now.set(now.get().plusSeconds(15));
+      status = cluster.evaluate(source);
+    }
+
+    assertThat(status.summary()).startsWith("shop is warning").contains("answers slowly");
   }
 
   @Test

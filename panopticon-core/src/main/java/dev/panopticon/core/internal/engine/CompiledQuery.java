@@ -43,7 +43,8 @@ public final class CompiledQuery {
     try {
       PromqlExpression tree =
           query.parsed().orElseGet(() -> ParsedQuery.parse(query.text())).root();
-      return new CompiledQuery(asVector(Compiler.compile(tree)), tree);
+      return new CompiledQuery(
+          NativeHistograms.guard(tree, asVector(Compiler.compile(tree))), tree);
     } catch (PromqlException invalid) {
       return refusing(
           RefusalException.invalid(

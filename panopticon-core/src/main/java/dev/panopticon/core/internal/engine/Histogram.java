@@ -10,7 +10,7 @@ import java.util.function.ToDoubleFunction;
 
 /** The buckets of one classic histogram. Observations are taken to be even within a bucket. */
 final class Histogram {
-  private static final String BOUND = "le";
+  static final String BOUND = "le";
 
   /** Counts that differ by less than this share differ only by rounding. */
   private static final double TOLERANCE = 1e-12;

@@ -1,5 +1,7 @@
 package dev.panopticon.core.internal.engine;
 
+import static dev.panopticon.core.internal.engine.AbsentSeries.metricOfTarget;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,10 +22,13 @@ final class KeptSeries {
   /** The metrics that each target has ever had. */
   private final Set<LabelSet> knownMetrics = new HashSet<>();
 
+  private final AbsentSeries absent = new AbsentSeries();
+
   private static final class Entry {
     private final Series series;
     private long retention;
     private long lastScraped;
+    private double lastValue;
 
     private Entry(Series series, long retention) {
       this.series = series;
@@ -53,10 +58,18 @@ final class KeptSeries {
   void add(List<Element> samples, long now, ScrapeLog log) {
     List<Element> unknown = new ArrayList<>();
     List<Entry> present = new ArrayList<>();
+    List<LabelSet> fallen = new ArrayList<>();
     for (Element sample : samples) {
       Entry entry = entries.get(sample.labels());
       if (entry != null) {
+        if (entry.lastScraped != log.last()) {
+          boolean unused = absent.remove(sample.labels(), sample.value());
+        }
+        if (sample.value() < entry.lastValue) {
+          fallen.add(sample.labels());
+        }
         add(entry.series, sample, now);
+        entry.lastValue = sample.value();
         present.add(entry);
       } else if (wishes.retention(sample.labels()) != Wishes.UNWANTED) {
         unknown.add(sample);
@@ -66,21 +79,29 @@ final class KeptSeries {
     for (Element sample : unknown) {
       LabelSet labels = sample.labels().interned();
       Series series = store.series(labels, Math.min(sample.sampledAt(), now));
-      if (sample.value() > 0
+      boolean hasReturned = absent.remove(labels, sample.value());
+      if (!hasReturned
+          && sample.value() > 0
           && sample.sampledAt() > log.last()
           && isNew(labels, metricsBefore, log)) {
         series.markAbsent(log.last());
       }
       add(series, sample, now);
-      present.add(
-          entries.computeIfAbsent(labels, first -> new Entry(series, wishes.retention(labels))));
+      Entry entry =
+          entries.computeIfAbsent(labels, first -> new Entry(series, wishes.retention(labels)));
+      entry.lastValue = sample.value();
+      present.add(entry);
     }
     present.forEach(entry -> entry.lastScraped = now);
     for (Entry entry : entries.values()) {
       if (entry.lastScraped != now) {
         entry.series.markStale(now);
       }
+      if (entry.lastScraped == log.last()) {
+        absent.add(entry.series.labels(), entry.lastValue);
+      }
     }
+    fallen.forEach(absent::reset);
     if (knownMetrics.size() > ScrapeMemory.MAX_SERIES) {
       knownMetrics.clear();
     }
@@ -104,10 +125,6 @@ final class KeptSeries {
         .filter(one -> one.getValue().lastScraped == scrape)
         .map(one -> metricOfTarget(one.getKey()))
         .collect(Collectors.toSet());
-  }
-
-  private static LabelSet metricOfTarget(LabelSet series) {
-    return series.only(List.of(LabelSet.NAME, "job", "instance"));
   }
 
   /** An exporter may repeat its own timestamp, or have a clock that is ahead or behind. */

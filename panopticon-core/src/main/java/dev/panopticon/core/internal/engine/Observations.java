@@ -12,10 +12,20 @@ interface Observations {
   Observations ONE_SCRAPE =
       new Observations() {
         @Override
+        public boolean isOfScrapedText() {
+          return true;
+        }
+
+        @Override
         public long lookBackStart(long end) {
           return Long.MIN_VALUE;
         }
       };
+
+  /** Returns whether the series come from exposition text, which has no native histograms. */
+  default boolean isOfScrapedText() {
+    return false;
+  }
 
   /** Returns the time after which a sample must lie to be the current value at a time. */
   default long lookBackStart(long end) {

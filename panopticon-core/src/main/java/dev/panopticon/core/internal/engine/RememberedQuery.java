@@ -101,6 +101,11 @@ final class RememberedQuery implements Observations {
   }
 
   @Override
+  public boolean isOfScrapedText() {
+    return true;
+  }
+
+  @Override
   public @Nullable KeptSubquery kept(Range subquery) {
     return keptByPart.get(subquery);
   }

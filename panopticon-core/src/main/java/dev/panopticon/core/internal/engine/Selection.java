@@ -189,8 +189,9 @@ record Selection(PromqlExpression operand, long offset, Optional<Modifier> at) {
   }
 
   private static long millis(Length length) {
-    if (length.isComputed()) {
-      throw RefusalException.experimental("arithmetic in a duration");
+    if (!length.isConstant()) {
+      throw new RefusalException(
+          Result.Kind.UNSUPPORTED, "a duration with step() or range() needs a Prometheus");
     }
     return length
         .value()

@@ -11,6 +11,7 @@ import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.cluster.Group;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.evidence.RefillingWindows;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Failure.Place;
@@ -40,6 +41,7 @@ final class Observation {
   private final Optional<RootCause> source;
   private final Set<String> affectedBySource;
   private final boolean isSourceEmpty;
+  private final boolean isSourceFilling;
   private final Map<List<String>, Fault> faults = new HashMap<>();
   private final Map<CheckStatus, Map<String, VoterStatus>> targets = new HashMap<>();
   private final QuietComponents quiet;
@@ -75,8 +77,33 @@ final class Observation {
     isSourceEmpty =
         source.isPresent()
             && measuredChecks().noneMatch(one -> one.evidence() == CheckStatus.Evidence.PROVED);
+    isSourceFilling = source.isPresent() && areRangesFilling();
     quiet = new QuietComponents(this, status);
     status.faults().forEach(one -> faults.put(List.of(one.component(), one.check()), one));
+  }
+
+  /**
+   * Returns whether the source only has yet to observe the ranges of some checks. That is a fault
+   * once it takes too long, as when the polls are further apart than a range.
+   */
+  private boolean areRangesFilling() {
+    boolean isAnyFilling = false;
+    for (ComponentStatus component : status.components()) {
+      for (CheckStatus check : component.checks()) {
+        if (Signs.isOwn(check.measured())) {
+          continue;
+        }
+        if (!RefillingWindows.waitsForScrapes(check.measured(), status.scenario().snapshot())
+            || (check.rating() == Rating.UNKNOWN
+                && !isWithin(
+                    RefillingWindows.timeToFill(check.check()).plus(Times.FIRST_POLLS),
+                    ratings.since(component.component().id(), check.check().id())))) {
+          return false;
+        }
+        isAnyFilling = true;
+      }
+    }
+    return isAnyFilling;
   }
 
   private Stream<CheckStatus> measuredChecks() {
@@ -106,6 +133,10 @@ final class Observation {
   }
 
   private Reading readSource() {
+    if (isSourceFilling) {
+      // This opens no failure, but one that has been announced lasts until the checks are known.
+      return new Reading(Rating.HEALTHY, Rating.UNKNOWN, Rating.HEALTHY, /* isHidden= */ false);
+    }
     Rating rating = source.isPresent() ? Rating.UNKNOWN : Rating.HEALTHY;
     boolean failsNow =
         isSourceEmpty || (source.isPresent() && !measuredChecks().allMatch(Signs::isOwn));
@@ -175,7 +206,9 @@ final class Observation {
   /** Returns the places whose rating in effect is not healthy. */
   List<Place> troubledPlaces() {
     List<Place> places = new ArrayList<>();
-    source.ifPresent(any -> places.add(place(RootCause.SOURCE, "", "")));
+    source
+        .filter(any -> !isSourceFilling)
+        .ifPresent(any -> places.add(place(RootCause.SOURCE, "", "")));
     for (ComponentStatus component : status.components()) {
       String id = component.component().id();
       if (component.rating().isHealthy()) {

@@ -50,6 +50,9 @@ final class Times {
   /** A restart of Prometheus takes about this long, and its first scrapes twice as long. */
   static final Duration SOURCE_GRACE = Duration.ofSeconds(30);
 
+  /** A source that keeps its own scrapes needs this long beyond a range, at the slowest polls. */
+  static final Duration FIRST_POLLS = Duration.ofMinutes(5);
+
   /** Alertmanager may take this long to report an end, with the recommended group_interval. */
   static final Duration UNREPORTED = Duration.ofSeconds(90);
 

@@ -214,9 +214,9 @@ public sealed interface PromqlExpression extends Span {
    * A length of time in a range or an offset.
    *
    * @param value empty if it is not constant, as in {@code step()}, or too long for Prometheus
-   * @param isComputed whether it is more than a literal with a sign, as {@code 5m * 2} is
+   * @param isConstant whether it is a literal or arithmetic on literals, such as {@code 5m * 2}
    */
-  record Length(Optional<Duration> value, boolean isComputed) {}
+  record Length(Optional<Duration> value, boolean isConstant) {}
 
   /**
    * A range of samples: {@code up[5m]}, or a subquery such as {@code (up == 1)[30m:1m]}.

@@ -254,18 +254,17 @@ public final class PromqlParser {
 
   static Length length(PromqlExpression written) {
     OptionalDouble seconds = written.constant();
-    PromqlExpression unsigned = written instanceof Signed signed ? signed.operand() : written;
     return new Length(
         seconds.isPresent() && Math.abs(seconds.getAsDouble()) < MAX_SECONDS
             ? Optional.of(Duration.ofMillis(Math.round(seconds.getAsDouble() * 1000)))
             : Optional.empty(),
-        !(unsigned instanceof NumberLiteral));
+        seconds.isPresent());
   }
 
   /** Reads a duration such as {@code 5m * 2}, up to an operator that is no tighter than a limit. */
   private PromqlExpression duration(Precedence limit) {
     descend();
-    PromqlExpression left = durationOperand();
+    PromqlExpression left = token.is("-") || token.is("+") ? signedPower() : unsignedDuration();
     while (token.kind() == Kind.SYMBOL
         && Precedence.of(token.text()) != Precedence.ATOM
         && Precedence.of(token.text()).isTighterThan(limit)) {
@@ -276,6 +275,13 @@ public final class PromqlParser {
     }
     depth--;
     return left;
+  }
+
+  /** As in a query, {@code -2 ^ 2} is -4. */
+  private PromqlExpression signedPower() {
+    Token sign = take();
+    PromqlExpression operand = duration(Precedence.PRODUCT);
+    return new Signed(sign.start(), operand.end(), sign.text(), operand);
   }
 
   private PromqlExpression durationOperand() {

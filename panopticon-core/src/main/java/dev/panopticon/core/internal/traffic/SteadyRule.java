@@ -13,6 +13,9 @@ import java.util.Set;
  * A service is busy if both its usual rate and that of the quietest tenth of a day reach {@code
  * criticalFrom}. Less than a quarter of the lower one is then critical.
  *
+ * <p>With a limit of 0, requests are always expected. A counter that stands still has then stopped,
+ * whatever its past was.
+ *
  * @param limits the healthy limit is the number of requests a second from which traffic is steady
  * @param criticalFrom the requests a second in its quietest hours from which a service is busy, so
  *     that losing most of them is critical
@@ -56,7 +59,15 @@ public record SteadyRule(Duration window, Limits limits, double criticalFrom)
     if (isExpected && floor >= criticalFrom && value(numbers) < COLLAPSED * floor) {
       return Rating.CRITICAL;
     }
-    return isExpected && value(numbers) < STOPPED * usual ? limits.otherwise() : Rating.HEALTHY;
+    boolean hasStopped = value(numbers) < STOPPED * usual || standsStill(numbers);
+    return isExpected && hasStopped ? limits.otherwise() : Rating.HEALTHY;
+  }
+
+  /** A counter without series does not stand still: it may have another name. */
+  private boolean standsStill(Numbers numbers) {
+    return limits.healthy() == 0
+        && numbers.has(Window.recent(window).name(Window.REQUESTS))
+        && hasNoRequests(numbers);
   }
 
   @Override
@@ -111,6 +122,7 @@ public record SteadyRule(Duration window, Limits limits, double criticalFrom)
     double usual = numbers.get(USUAL);
     return numbers.get(UNLESS) > 0
         || (numbers.has(USUAL)
+            && !standsStill(numbers)
             && (usual < limits.healthy() || value(numbers) >= COLLAPSED * usual));
   }
 
@@ -136,6 +148,9 @@ public record SteadyRule(Duration window, Limits limits, double criticalFrom)
     if (rating.isHealthy()) {
       return now;
     }
+    if (standsStill(numbers) && numbers.get(USUAL) == 0) {
+      return now;
+    }
     return rate(numbers).isHealthy()
         ? now + ", since steady traffic stopped"
         : "%s, instead of %s a second".formatted(now, Digits.rounded(numbers.get(USUAL)));
@@ -143,6 +158,8 @@ public record SteadyRule(Duration window, Limits limits, double criticalFrom)
 
   @Override
   public String requirement(double limit) {
-    return "requests, if at least %s a second are usual".formatted(Digits.exact(limit, 0));
+    return limit == 0
+        ? "requests"
+        : "requests, if at least %s a second are usual".formatted(Digits.exact(limit, 0));
   }
 }

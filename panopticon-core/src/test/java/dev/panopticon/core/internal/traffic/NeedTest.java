@@ -43,6 +43,9 @@ class NeedTest {
         Arguments.of(
             new LatencyRule(WINDOW, LIMITS, 0.02, 0), List.of("seconds_5m", "requests_5m")),
         Arguments.of(
+            new SteadyRule(WINDOW, new Limits(0, OptionalDouble.empty(), Rating.CRITICAL), 0),
+            List.of("earlier", "quiet_last_week")),
+        Arguments.of(
             new SteadyRule(WINDOW, steady, 1), List.of("earlier", "quiet_last_week", "quietest")));
   }
 

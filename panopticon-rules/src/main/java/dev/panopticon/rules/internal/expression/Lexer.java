@@ -34,9 +34,12 @@ final class Lexer {
 
   private static final Pattern DURATION = Pattern.compile("[0-9][0-9a-z]*+(?<=[a-z])(?![\\w.])");
 
-  /** Before another operand, the sign computes a remainder. */
+  /** Before another operand, the sign computes a remainder. A plus or a minus begins none. */
   private static final Pattern PERCENTAGE =
-      Pattern.compile("(0|[1-9][0-9]{0,8})(\\.[0-9]{1,9})?%(?=\\s*($|[)&|<>=*/,]|!=))");
+      Pattern.compile("(0|[1-9][0-9]{0,8})(\\.[0-9]{1,9})?%(?=\\s*($|[-+)&|<>=*/,]|!=))");
+
+  /** The rest of {@code 100 % - loss}, which may be meant as a percentage or as a remainder. */
+  private static final Pattern DETACHED_PERCENT = Pattern.compile("\\s+%(?=\\s*[-+]\\s)");
 
   private static final Kind[] KINDS = {Kind.NUMBER, Kind.WORD, Kind.SIGN};
 
@@ -368,6 +371,17 @@ final class Lexer {
   }
 
   private boolean isNumber(Token token, Token next, boolean touches) {
+    Matcher percent = DETACHED_PERCENT.matcher(text).region(token.end(), text.length());
+    if (token.text().equals("100") && percent.lookingAt()) {
+      errors.report(
+          Code.EXPRESSION_SYNTAX,
+          token.offset(),
+          percent.end() - token.offset(),
+          "write %s%% for a percentage, or put the divisor of a remainder in parentheses"
+              .formatted(token.text()),
+          token.text() + "%");
+      return false;
+    }
     boolean suffixed =
         touches && (next.kind() == Kind.WORD || next.kind() == Kind.NUMBER || next.is("."));
     boolean octal =
@@ -376,6 +390,17 @@ final class Lexer {
             && Character.isDigit(token.text().charAt(1));
     if (suffixed || octal || Double.isInfinite(Double.parseDouble(token.text()))) {
       String whole = token.text() + (suffixed ? next.text() : "");
+      Optional<String> duration =
+          whole.matches(".*[a-z]") ? DurationHint.nearest(whole) : Optional.empty();
+      if (duration.isPresent()) {
+        errors.report(
+            Code.EXPRESSION_SYNTAX,
+            token.offset(),
+            whole.length(),
+            "invalid duration '%s'; write %s".formatted(whole, duration.get()),
+            duration.get());
+        return false;
+      }
       errors.report(
           Code.EXPRESSION_SYNTAX,
           token.offset(),

@@ -10,7 +10,7 @@ import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Selector;
-import dev.panopticon.rules.internal.mapping.DurationHint;
+import dev.panopticon.rules.internal.expression.DurationHint;
 import dev.panopticon.rules.internal.mapping.MappingReader;
 import dev.panopticon.rules.internal.schema.Choices;
 import dev.panopticon.rules.internal.schema.Level;

@@ -105,9 +105,14 @@ record StandaloneComponent(Problems problems) {
     Dependencies dependencies = new Dependencies(problems);
     Mapping noDefaults = Mapping.empty(source.place());
     ComponentReader reader = new ComponentReader(source, noDefaults, context, dependencies);
-    Optional<Family> unused =
-        reader.family(new LoadedComponent(reader.read(), source, parameters, reader.checks()));
+    LoadedComponent loaded =
+        new LoadedComponent(reader.read(), source, parameters, reader.checks());
+    Optional<Family> unused = reader.family(loaded);
     dependencies.check(Set.of(source.id()), Set.of(), /* isComplete= */ false);
+    if (!problems.hasErrors() && !source.map().section("suppress").has(Code.INEFFECTIVE_KEY.id())) {
+      TransientNames.reportUnread(
+          loaded, (place, message) -> problems.add(Code.INEFFECTIVE_KEY, place, message));
+    }
   }
 
   /** Returns each role as the component that stands for it. */

@@ -29,7 +29,7 @@ final class RequestKeys {
             "steady",
             counters,
             "A counter of requests. The check is a warning if steady traffic stops. `healthy` is "
-                + "the number of requests a second from which traffic is steady, 0.2 by default."),
+                + "the number of requests a second from which traffic is steady, 0.2 by default. With 0, it fails whenever the counter stands still."),
         relabel(),
         Key.optional(
             "window",

@@ -20,6 +20,9 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -123,6 +126,38 @@ class EveryKeyIT {
       compare(file, changed(whole, path, null), path + " removed", disagreements);
     }
     assertThat(disagreements).isEmpty();
+  }
+
+  /** Each key of a cluster file is repeated or removed, alone, by a file that extends it. */
+  @ParameterizedTest
+  @ValueSource(strings = {"everything.yaml", "everything-fleet.yaml"})
+  void fileThatExtendsAnother_fineForEditorsIfItLoads(String file) throws IOException {
+    JsonNode whole = read(file);
+    Files.copy(FOLDER.resolve(file), folder.resolve("whole.yaml"));
+    List<String> disagreements = new ArrayList<>();
+    int loaded = 0;
+    for (String path : paths(whole, "", new ArrayList<>())) {
+      for (JsonNode value : List.of(whole.at(path), JsonNodeFactory.instance.nullNode())) {
+        ObjectNode changes = only(whole, JsonPointer.compile(path), value);
+        changes.put("panopticon", 1).put("extends", "whole.yaml");
+        compare(file, changes, changes.toString(), disagreements);
+        loaded += path.lastIndexOf('/') == 0 && errors(file, changes).isEmpty() ? 1 : 0;
+      }
+    }
+    assertThat(disagreements).isEmpty();
+    assertThat(loaded).isGreaterThan(3);
+  }
+
+  /** Returns the keys that lead to a value. A list is not merged, so it stays whole. */
+  private static ObjectNode only(JsonNode map, JsonPointer path, JsonNode value) {
+    String key = path.getMatchingProperty();
+    JsonNode inner = map.get(key);
+    if (path.tail().matches()) {
+      return JsonNodeFactory.instance.objectNode().set(key, value);
+    }
+    return JsonNodeFactory.instance
+        .objectNode()
+        .set(key, inner.isObject() ? only(inner, path.tail(), value) : inner);
   }
 
   private void compare(String file, JsonNode changed, String what, List<String> disagreements) {

@@ -30,6 +30,7 @@ final class SchemaText {
   private static final String COMPONENTS = "components";
   private static final String CHANGES = "-changes";
   private static final String EXTENDING = "-extending";
+  private static final String INHERITED = "-inherited";
   private static final Map<String, Object> EMPTY =
       map("type", List.of("array", "object"), "maxItems", 0, "maxProperties", 0);
 
@@ -47,8 +48,12 @@ final class SchemaText {
   private Map<String, Object> root() {
     Map<String, Object> component = component();
     Map<String, Object> file = map("allOf", List.of(component, required("panopticon")));
-    Map<String, Object> rules =
-        map("if", required("component"), "then", file, "else", reference(Level.CLUSTER, ""));
+    Map<String, Object> cluster =
+        map(
+            "if", required("extends"),
+            "then", reference(Level.CLUSTER, INHERITED),
+            "else", reference(Level.CLUSTER, ""));
+    Map<String, Object> rules = map("if", required("component"), "then", file, "else", cluster);
     Map<String, Object> root = new LinkedHashMap<>();
     root.put("$schema", "http://json-schema.org/draft-07/schema#");
     root.put("$id", ID);
@@ -84,11 +89,7 @@ final class SchemaText {
 
   /** Beside a template, an entry may be changes to a component that is discovered later. */
   private Map<String, Object> components() {
-    Key key =
-        Level.CLUSTER.described().stream()
-            .filter(one -> one.name().equals(COMPONENTS))
-            .findFirst()
-            .orElseThrow();
+    Key key = componentsKey();
     Map<String, Object> mayBeTemplate =
         map("type", "object", "anyOf", List.of(required("extends"), required("each")));
     return map(
@@ -96,6 +97,23 @@ final class SchemaText {
         "if", map("additionalProperties", map("not", mayBeTemplate)),
         "then", bare(key.value(), false),
         "else", bare(key.value(), true));
+  }
+
+  /** A cluster file that extends another can change or remove any key of its components. */
+  private Map<String, Object> inheritedComponents() {
+    Map<String, Object> schema = property(componentsKey(), true);
+    Map<String, Object> component = orNothing(reference(Level.COMPONENT, INHERITED));
+    Map<Object, Object> byId = new LinkedHashMap<>((Map<?, ?>) schema.get("patternProperties"));
+    byId.replaceAll((id, changes) -> component);
+    schema.put("patternProperties", byId);
+    return schema;
+  }
+
+  private static Key componentsKey() {
+    return Level.CLUSTER.described().stream()
+        .filter(one -> one.name().equals(COMPONENTS))
+        .findFirst()
+        .orElseThrow();
   }
 
   private Map<String, Object> reference(Level level, String kind) {
@@ -116,9 +134,13 @@ final class SchemaText {
         .forEach(
             key ->
                 properties.put(
-                    key.name(), property(key, changes && !Level.OF_FILES.contains(key.name()))));
+                    key.name(),
+                    property(
+                        key,
+                        kind.equals(INHERITED)
+                            || (changes && !Level.OF_FILES.contains(key.name())))));
     if (level == Level.CLUSTER) {
-      properties.put(COMPONENTS, components());
+      properties.put(COMPONENTS, kind.equals(INHERITED) ? inheritedComponents() : components());
     }
     Map<String, Object> schema =
         map("type", "object", "properties", properties, "additionalProperties", false);

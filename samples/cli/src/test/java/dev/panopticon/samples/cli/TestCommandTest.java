@@ -160,6 +160,50 @@ class TestCommandTest {
   }
 
   @Test
+  void test_run_onlyTheTestOfThatName() {
+    assertThat(CommandRun.panopticon("test", WRONG, GOOD, "--run", "one is down").out())
+        .contains("1 wrong")
+        .doesNotContain("3 tests");
+    assertThat(CommandRun.panopticon("test", GOOD, "--run", "none"))
+        .matches(ran -> ran.exitCode() == 64 && ran.err().contains("no test is named 'none'"));
+  }
+
+  @Test
+  void test_mistakesInFunctions_countOnlyOnRequest() throws IOException {
+    Files.writeString(
+        folder.resolve("mail.yaml"),
+        """
+        panopticon: 1
+        cluster: post
+        components:
+          mailer:
+            by: whole-cluster
+            checks:
+              bounces: { query: 'sum(increase(bounces_total[10m]))', healthy: value > 0 }
+        """);
+    String tests =
+        Files.writeString(
+                folder.resolve("tests.yaml"),
+                """
+                panopticon-tests: 1
+                rules: mail.yaml
+                tests:
+                  some: { series: { 'bounces_total{a="b"}': 0+0.05x30 }, expect: { mailer: healthy } }
+                  none: { series: { 'bounces_total{a="b"}': 0x30 }, expect: { mailer: critical } }
+                """)
+            .toString();
+
+    CommandRun listed = CommandRun.panopticon("test", tests, "--mutate", "--min-killed=100%");
+    CommandRun counted =
+        CommandRun.panopticon("test", tests, "--mutate", "--min-killed=100%", "--count-functions");
+
+    assertThat(listed.out()).contains("3 more in functions", "'delta' instead of 'increase'");
+    assertThat(listed.exitCode()).as(listed.out()).isZero();
+    assertThat(counted.out()).contains("'delta' instead of 'increase'", "too few noticed");
+    assertThat(counted.exitCode()).isOne();
+  }
+
+  @Test
   void test_minKilledWithoutMutate_usage() {
     assertThat(CommandRun.panopticon("test", GOOD, "--min-killed", "90%").err())
         .startsWith("panopticon test: --min-killed needs --mutate\n");

@@ -31,6 +31,7 @@ final class OwnService {
                 errors:
                   requests: requests_total{job="api"}
                   failed: { code: 5xx }
+                  targets: up{job="api"}
                   healthy: 1%
                   warning: 5%
           """,

@@ -13,6 +13,8 @@ import org.springframework.web.bind.annotation.RestController;
 @SpringBootApplication
 @RestController
 class Till {
+  static final String RULES = "classpath:own-service.yaml";
+
   @Bean
   SampleSource ownMetrics(PrometheusMeterRegistry registry) {
     return SampleSource.ofExposition("till", "till1", registry::scrape);
@@ -25,8 +27,6 @@ class Till {
   }
 
   public static void main(String... args) {
-    new SpringApplicationBuilder(Till.class)
-        .properties("panopticon.rules=classpath:rules/till.yaml")
-        .run(args);
+    new SpringApplicationBuilder(Till.class).properties("panopticon.rules=" + RULES).run(args);
   }
 }

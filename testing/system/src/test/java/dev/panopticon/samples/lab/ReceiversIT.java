@@ -25,8 +25,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalTime;
-import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -244,8 +242,7 @@ class ReceiversIT {
 
   @ParameterizedTest
   @EnumSource(Generation.class)
-  void nightlyIntervalOfTheGuide_mutesOneComponent_untilItEnds(Generation generation)
-      throws IOException, InterruptedException {
+  void teamRouteOfTheGuide_reachesThatTeam(Generation generation) throws IOException {
     rules =
         RuleFiles.parse(
             "shop",
@@ -254,71 +251,20 @@ class ReceiversIT {
             cluster: shop
             voters: 1
             components:
-              mysql: { jobs: mysql }
               web: { jobs: web }
               redis: { jobs: redis, labels: { team: databases } }
             """,
             Map.of());
-    try (ServerProcess server = start(generation, withRoutesOfTheGuide(0, 24));
+    String config =
+        Files.readString(SHIPPED.resolve("alertmanager.yml"))
+            .replace(
+                "routes: &teams\n", "routes: &teams\n" + guide("machines.md", "- {").indent(12));
+    try (ServerProcess server = start(generation, config);
         AlertDelivery alerts = Alertmanager.at(server.uri()).start()) {
-      play(alerts, 2, down("mysql"));
-      await("slack", "[CRITICAL] shop/mysql");
-      play(alerts, 2, down("mysql", "web", "redis"));
+      play(alerts, 2, down("web", "redis"));
       await("pagerduty", "web");
       await("mail", "redis");
-      assertThat(receivers.of("pagerduty")).noneMatch(one -> one.title().contains("mysql"));
-
-      // The clock of Alertmanager cannot be set, so the interval moves instead.
-      int hour = LocalTime.now(ZoneOffset.UTC).plusHours(12).getHour();
-      configure(withRoutesOfTheGuide(hour, hour + 1));
-      HttpClient.newHttpClient()
-          .send(
-              HttpRequest.newBuilder(server.uri().resolve("/-/reload"))
-                  .POST(HttpRequest.BodyPublishers.noBody())
-                  .build(),
-              HttpResponse.BodyHandlers.discarding());
-      await("pagerduty", "mysql");
     }
-  }
-
-  @Test
-  void chatRouteOfTheGuide_mutesTheWarningsOfOneComponent() throws IOException {
-    rules =
-        RuleFiles.parse(
-            "shop",
-            """
-            panopticon: 1
-            cluster: shop
-            voters: 1
-            components:
-              mysql: { jobs: mysql, pages: false }
-              web: { jobs: web, pages: false }
-              redis: { jobs: redis }
-            """,
-            Map.of());
-    String config =
-        withRoutesOfTheGuide(0, 24)
-            .replaceFirst(
-                " +- \\{ receiver: chat, continue: true }\n",
-                guide("read-an-alert.md", "- receiver: chat").indent(8));
-    try (ServerProcess server = start(Generation.CURRENT, config);
-        AlertDelivery alerts = Alertmanager.at(server.uri()).start()) {
-      play(alerts, 2, down("mysql", "web"));
-      await("slack", "[WARNING] shop/web");
-      play(alerts, 2, down("mysql", "web", "redis"));
-      await("pagerduty", "redis");
-
-      assertThat(receivers.accepted).noneMatch(one -> one.title().contains("mysql"));
-    }
-  }
-
-  private static String withRoutesOfTheGuide(int fromHour, int toHour) throws IOException {
-    String routes = guide("read-an-alert.md", "- {") + guide("machines.md", "- {");
-    return Files.readString(SHIPPED.resolve("alertmanager.yml"))
-            .replace("routes: &teams\n", "routes: &teams\n" + routes.indent(12))
-        + guide("read-an-alert.md", "time_intervals:")
-            .replace("start_time: '02", "start_time: '%02d".formatted(fromHour))
-            .replace("end_time: '03", "end_time: '%02d".formatted(toHour));
   }
 
   private static String guide(String page, String start) throws IOException {

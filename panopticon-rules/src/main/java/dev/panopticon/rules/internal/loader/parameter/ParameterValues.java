@@ -2,9 +2,9 @@ package dev.panopticon.rules.internal.loader.parameter;
 
 import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.sample.SampleText;
+import dev.panopticon.rules.internal.expression.DurationHint;
 import dev.panopticon.rules.internal.expression.ExpressionCompiler;
 import dev.panopticon.rules.internal.loader.parameter.ParameterReader.Parameter;
-import dev.panopticon.rules.internal.mapping.DurationHint;
 import dev.panopticon.rules.internal.yaml.Node;
 import dev.panopticon.rules.internal.yaml.Node.Entry;
 import dev.panopticon.rules.internal.yaml.Node.Mapping;

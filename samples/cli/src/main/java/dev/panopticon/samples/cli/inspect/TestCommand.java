@@ -21,11 +21,14 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -43,7 +46,8 @@ import picocli.CommandLine.Parameters;
     sortOptions = false,
     customSynopsis =
         "panopticon test RULES-OR-TESTS... [--coverage] [--mutate] [--root DIR]%n"
-            + "       [--strict] [--min-killed SHARE] [--junit-xml FILE]",
+            + "       [--run NAME] [--strict] [--min-killed SHARE] [--count-functions]%n"
+            + "       [--junit-xml FILE]",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:no test failed",
@@ -77,6 +81,9 @@ public final class TestCommand implements Callable<Integer> {
 
   @Mixin private RootOption root = new RootOption();
 
+  @Option(names = "--run", paramLabel = "NAME", description = "Runs only the test with this name.")
+  private @Nullable String name;
+
   @Option(
       names = "--strict",
       description = "Exits with 1 if a test is outdated or skips expectations.")
@@ -104,6 +111,13 @@ public final class TestCommand implements Callable<Integer> {
   private @Nullable String minKilled;
 
   @Option(
+      names = "--count-functions",
+      description =
+          "With --mutate: also counts the mistakes in functions, aggregations and ranges towards"
+              + " --min-killed. They are listed in any case.")
+  private boolean countsFunctions;
+
+  @Option(
       names = "--junit-xml",
       paramLabel = "FILE",
       description = "Writes the results to this file as JUnit XML, for build servers.")
@@ -116,7 +130,10 @@ public final class TestCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     BigDecimal minPercent = minPercent();
-    RuleTests tests = ProgressLine.during(shell, "reading tests", this::load);
+    if (countsFunctions && !wantsMutants) {
+      throw CommandException.usage("--count-functions needs --mutate");
+    }
+    RuleTests tests = chosen(ProgressLine.during(shell, "reading tests", this::load));
     List<TestResult> results = ProgressLine.during(shell, "running tests", tests::run);
     write(JUnitXml.print(results));
     List<TestResult> excused =
@@ -143,7 +160,7 @@ public final class TestCommand implements Callable<Integer> {
       Coverage coverage = ProgressLine.during(shell, "measuring coverage", tests::coverage);
       coverage.text().lines().forEach(this::say);
     }
-    boolean isEnoughNoticed = !wantsMutants || print(mutants(tests), minPercent);
+    boolean isEnoughNoticed = !wantsMutants || mutate(tests, minPercent);
     if (broken > 0) {
       return ExitCode.BAD_RULES.number();
     }
@@ -164,12 +181,38 @@ public final class TestCommand implements Callable<Integer> {
             isStrict ? "" : " (--strict fails on these tests)");
   }
 
-  private List<Mutant> mutants(RuleTests tests) {
+  private RuleTests chosen(RuleTests all) {
+    try {
+      return name == null ? all : all.named(name);
+    } catch (IllegalArgumentException unknown) {
+      throw CommandException.usage("--run: " + unknown.getMessage());
+    }
+  }
+
+  /** Returns whether the tests noticed enough. */
+  private boolean mutate(RuleTests tests, BigDecimal minPercent) {
+    List<Mutant> counted = new ArrayList<>(mutants(tests::mutants));
+    List<Mutant> ofFunctions = mutants(tests::functionMutants);
+    if (countsFunctions) {
+      counted.addAll(ofFunctions);
+    }
+    boolean isEnough = print(counted, minPercent);
+    if (!countsFunctions && !ofFunctions.isEmpty()) {
+      List<Mutant> survivors = ofFunctions.stream().filter(Mutant::isSurvivor).toList();
+      say(
+          "%d more in functions, aggregations and ranges, %d noticed (--count-functions counts them)"
+              .formatted(ofFunctions.size(), ofFunctions.size() - survivors.size()));
+      survivors.forEach(mutant -> say("  not noticed: " + mutant));
+    }
+    return isEnough;
+  }
+
+  private List<Mutant> mutants(Function<Consumer<Mutant>, List<Mutant>> run) {
     AtomicInteger tried = new AtomicInteger();
     return ProgressLine.during(
         shell,
         () -> "trying mistakes, %d so far".formatted(tried.get()),
-        () -> tests.mutants(mutant -> tried.incrementAndGet()));
+        () -> run.apply(mutant -> tried.incrementAndGet()));
   }
 
   /**

@@ -1,4 +1,4 @@
-package dev.panopticon.rules.internal.mapping;
+package dev.panopticon.rules.internal.expression;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

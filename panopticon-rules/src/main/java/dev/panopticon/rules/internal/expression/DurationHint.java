@@ -1,4 +1,4 @@
-package dev.panopticon.rules.internal.mapping;
+package dev.panopticon.rules.internal.expression;
 
 import dev.panopticon.core.internal.text.Durations;
 import java.math.BigDecimal;
@@ -11,12 +11,12 @@ import java.util.regex.Pattern;
 
 /** Helps the author of a rule file to correct a duration that {@link Durations} rejects. */
 public final class DurationHint {
-  private static final Pattern SPELT =
-      Pattern.compile(
-          "(\\d{1,9})\\s*(ms|millis|milliseconds?|s|secs?|seconds?|m|mins?|minutes?|h|hrs?|hours?|d|days?|w|weeks?|y|years?)");
+  private static final String UNIT =
+      "(ms|millis|milliseconds?|s|secs?|seconds?|m|mins?|minutes?|h|hrs?|hours?|d|days?|w|weeks?|y|years?)";
 
-  private static final Pattern FRACTION =
-      Pattern.compile("(\\d{1,9}[.,]\\d{1,9})\\s*(ms|s|m|h|d|w)");
+  private static final Pattern SPELT = Pattern.compile("(\\d{1,9})\\s*" + UNIT);
+
+  private static final Pattern FRACTION = Pattern.compile("(\\d{0,7}[.,]\\d{1,9})\\s*" + UNIT);
   private static final Pattern CLOCK = Pattern.compile("(\\d{1,2}):(\\d{2}):(\\d{2})");
 
   private DurationHint() {}
