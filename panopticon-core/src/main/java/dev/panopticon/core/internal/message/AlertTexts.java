@@ -194,7 +194,10 @@ public final class AlertTexts {
     return described(
         message(fault, cause.reasons(), "", ""),
         new AlertDescription(
-            fault, "", "", "First: check that Prometheus runs, then read its log."));
+            fault,
+            "",
+            "",
+            "First: check that the source of the metrics runs and reaches its targets, then read its log."));
   }
 
   private static Stream<String> failedQueries(ComponentStatus component) {
