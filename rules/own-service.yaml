@@ -1,6 +1,6 @@
 # A service on the JVM that rates its own Micrometer registry, through `SampleSource.ofExposition`. This is a whole
 # cluster file: `panopticon.rules=classpath:own-service.yaml`. It selects no job, so it does not suit a Prometheus.
-# No check keeps its rating for lack of requests, so a service that its load balancer has taken out can recover.
+# No check stays critical for lack of requests, so a service that its load balancer has taken out can recover.
 # All limits are ours.
 panopticon: 1
 cluster: service
@@ -63,10 +63,29 @@ components:
         else: warning
         combine: worst
         for: 1m
+      successes:
+        title: Requests without a success
+        fault: has stopped answering with success
+        # Only a warning, because it may outlast the traffic. A 404 is neither a success nor a failure.
+        queries:
+          running: &running up
+          failed: >-
+            sum by (instance) (rate(http_server_requests_seconds_count{uri!~"/actuator.*|/q/.*|(/[^/]+)?(${service_ignored})(/[*][*])?",status=~"5.."}[5m])) * clamp_max(max by (instance) (process_uptime_seconds), 300)
+            and sum by (instance) (rate(http_server_requests_seconds_count{uri!~"/actuator.*|/q/.*|(/[^/]+)?(${service_ignored})(/[*][*])?",status=~"5.."}[150s])) > 0
+            unless sum by (instance) (rate(http_server_requests_seconds_count{uri!~"/actuator.*|/q/.*|(/[^/]+)?(${service_ignored})(/[*][*])?",status=~"[23].."}[5m])) > 0
+          refused: >-
+            sum by (instance) (rate(http_server_requests_seconds_count{uri!~"/actuator.*|/q/.*|(/[^/]+)?(${service_ignored})(/[*][*])?",status=~"4..",status!="404"}[2m])) * 120
+            and sum by (instance) (http_server_requests_seconds_count{uri!~"/actuator.*|/q/.*|(/[^/]+)?(${service_ignored})(/[*][*])?",status=~"[23].."}) > 500
+            unless sum by (instance) (rate(http_server_requests_seconds_count{uri!~"/actuator.*|/q/.*|(/[^/]+)?(${service_ignored})(/[*][*])?",status=~"[23].."}[2m])) > 0
+        absent: 0
+        valid: running == 1
+        healthy: failed < 1.5 && refused < 60
+        else: warning
+        for: 3m           # longer than a single burst stays in the shorter ranges
       latency:
         title: Mean response time
         fault: answers slowly
-        runbook: &threads "First: `jcmd 0 Thread.print` shows what the request threads wait for. Then look at the last release."
+        runbook: &threads "First: `jcmd PID Thread.print` shows what the request threads wait for. Then look at the last release."
         symptom: true
         means: requests
         unit: seconds
@@ -82,6 +101,22 @@ components:
         healthy: value <= service_latency
         warning: value < service_latency_warning
         for: 30s
+      slow-routes:
+        title: Mean response time by route
+        fault: answers the requests of a route slowly
+        runbook: *threads
+        unit: seconds
+        queries:
+          requests: sum by (uri) (increase(http_server_requests_seconds_count{uri!~"/actuator.*|/q/.*|(/[^/]+)?(${service_ignored})(/[*][*])?|.*/(events|sse|stream)",status!="101"}[1m])) > 4.5
+          seconds: sum by (uri) (increase(http_server_requests_seconds_sum{uri!~"/actuator.*|/q/.*|(/[^/]+)?(${service_ignored})(/[*][*])?|.*/(events|sse|stream)",status!="101"}[1m])) and sum by (uri) (increase(http_server_requests_seconds_count{uri!~"/actuator.*|/q/.*|(/[^/]+)?(${service_ignored})(/[*][*])?|.*/(events|sse|stream)",status!="101"}[1m])) > 4.5
+        by: uri
+        voters: 0         # too few requests
+        value: seconds / requests
+        valid: requests > 0
+        healthy: value < service_latency_warning
+        else: warning
+        combine: worst
+        for: 2m
       hanging:
         title: Requests that do not end
         fault: lets its requests hang
@@ -90,7 +125,7 @@ components:
         # Each request that stays open for a whole minute adds 60 seconds to the total age of those in progress.
         # The names depend on the version of Micrometer, and on whether it publishes a histogram.
         queries:
-          running: &running up
+          running: *running
           open: >-
             sum by (instance) (http_server_requests_active_seconds_count or http_server_requests_active_seconds_gcount
             or http_server_requests_active_seconds_active_count)

@@ -121,7 +121,46 @@ class OwnServiceTest {
 
     assertThat(last.rating()).as(last.explain()).isEqualTo(expected);
     assertThat(events.isEmpty()).isEqualTo(expected.isHealthy());
-    assertThat(poll(6, () -> {}).rating()).as("without requests").isEqualTo(Rating.HEALTHY);
+    assertThat(poll(6, () -> {}).rating())
+        .as("without requests")
+        .isIn(Rating.HEALTHY, Rating.WARNING);
+    assertThat(poll(5, () -> {}).rating()).as("a little later").isEqualTo(Rating.HEALTHY);
+  }
+
+  /** The service is sound with some requests in each poll, and then has only the given ones. */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "every request of a quiet service fails,   0.15,    0, 500, 0.15, 0.1, 0,    WARNING",
+    "a scanner asks beside such failures,       0.5,    0, 500,  0.5, 0.1, 0.25, WARNING",
+    "one request fails in a quiet night,        0.1,    0, 500, 0.05, 0.1, 0,    HEALTHY",
+    "every login is refused,                    100,    0, 401,  100, 0.1, 0,    WARNING",
+    "some logins are refused,                   100,   50, 401,  100, 0.1, 0,    HEALTHY",
+    "a scanner is refused by a new service,       0,    0, 401,  100, 0.1, 0,    HEALTHY",
+    "one route stalls among many quick ones,    750,  750, 200,    7,  30, 0,    WARNING",
+    "a rare report is slow,                     750,  750, 200,  0.5,  30, 0,    HEALTHY"
+  })
+  void faultsThatTheWholeServiceHides_warn(
+      String name,
+      double before,
+      double quick,
+      int status,
+      double count,
+      double seconds,
+      double notFound,
+      Rating expected) {
+    var unused = poll(40, () -> answer("/cart", 200, before, 0.02));
+
+    ClusterStatus last =
+        poll(
+            60,
+            () -> {
+              answer("/cart", 200, quick, 0.02);
+              answer("/pay", status, count, seconds);
+              answer("/**", 404, notFound, 0.02);
+            });
+
+    assertThat(last.rating()).as(last.explain()).isEqualTo(expected);
+    assertThat(events).noneMatch(one -> one.kind() == IncidentEvent.Kind.RESOLVED);
   }
 
   @Test
