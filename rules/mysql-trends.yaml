@@ -1,9 +1,9 @@
-# Statements of MySQL or MariaDB that do not finish. Use it with mysql.yaml.
+# Statements of MySQL or MariaDB that do not finish, and logins that are refused. Use it with mysql.yaml.
 panopticon: 1
 component: mysql-trends
 adaptable: true
 title: MySQL (trends)
-description: Statements that pile up, as they do behind a locked table or on a stalled disk.
+description: Statements that pile up, as they do behind a locked table or on a stalled disk, and logins that are refused.
 runbook: >-
   First: `mysql -e 'SHOW FULL PROCESSLIST'` shows what the statements wait for. If it is a lock, end the session that
   holds it with `KILL ID`.
@@ -18,6 +18,11 @@ parameters:
     default: 5            # as in mysql.yaml
     min: 1
     description: number of sessions waiting for locks from which a server is not healthy
+  mysql_refused_logins:
+    type: number
+    default: 5            # ours: more than somebody who mistypes a password
+    min: 0
+    description: logins a minute that a healthy server may refuse
   mysql_job:
     type: text
     default: mysql
@@ -75,3 +80,30 @@ checks:
     healthy: value < mysql_lock_waiters || value <= started || started < 0    # as above
     combine: worst
     for: 1m
+  logins:
+    title: Refused logins a minute
+    fault: refuses logins
+    unit: logins
+    runbook: >-
+      First: `journalctl -u mariadb -u mysql --since -10min | grep 'Access denied'` names the user and its host. MySQL
+      needs `log_error_verbosity = 3` for that. Then compare the password of that client with the last change.
+    # A probe of the port is an aborted connection too, and a statement without its privilege is denied access too.
+    # MariaDB counts both, which leaves the logins. MySQL only counts the first, so that must have risen.
+    queries:
+      refused: >-
+        60 * (rate(mysql_global_status_access_denied_errors{job="${mysql_job}"}[${short_window}])
+        < rate(mysql_global_status_aborted_connects{job="${mysql_job}"}[${short_window}])
+        or rate(mysql_global_status_aborted_connects{job="${mysql_job}"}[${short_window}]))
+      usual: >-
+        60 * rate(mysql_global_status_aborted_connects{job="${mysql_job}"}[1h])
+        unless mysql_global_status_access_denied_errors{job="${mysql_job}"}
+    voters: 0             # mysql.yaml rates servers that do not answer
+    join-on: [instance]
+    absent: 0
+    value: refused
+    idle: refused > mysql_refused_logins && refused <= 2 * usual    # a watch keeps its vote when the new rate has become usual
+    healthy: refused <= mysql_refused_logins
+    else: warning         # the client with the wrong password shows whether users are hurt
+    combine: worst
+    silent: unknown
+    for: 2m               # ours: a rotation reaches the clients in this time

@@ -1,9 +1,9 @@
-# Statements of PostgreSQL that do not finish. Use it with postgres-exporter.yaml.
+# Statements of PostgreSQL that do not finish, and an archiver that fails. Use it with postgres-exporter.yaml.
 panopticon: 1
 component: postgres-exporter-trends
 adaptable: true
 title: PostgreSQL (trends)
-description: Statements that pile up, as they do behind a locked table, without an index or on a stalled disk.
+description: Statements that pile up, as they do behind a locked table or on a stalled disk, and a log that is not archived.
 runbook: >-
   First: `psql -c "select pid, pg_blocking_pids(pid), wait_event, xact_start, query from pg_stat_activity"` shows what the
   statements wait for. If it is a lock, end the session that holds it with `select pg_terminate_backend(PID)`.
@@ -54,3 +54,20 @@ checks:
     healthy: running < postgres_slow_statements || running <= finished || finished < 0
     combine: worst
     for: 1m               # as in postgres-exporter.yaml
+  archiving:
+    title: Archive of the write-ahead log
+    fault: does not archive its write-ahead log
+    unit: failed attempts
+    runbook: >-
+      First: `psql -xc "select * from pg_stat_archiver"`, then read the output of `archive_command` in the server's log.
+      Without the archive, backups end here, and the log fills the disk.
+    # The archiver tries again each minute, so a fault is over with the first success.
+    query: >-
+      300 * rate(pg_stat_archiver_failed_count{job="${postgres_job}"}[5m])
+      * (rate(pg_stat_archiver_archived_count{job="${postgres_job}"}[5m]) == bool 0)
+    voters: 0             # postgres-exporter.yaml rates servers that do not answer
+    healthy: value <= 0
+    else: warning
+    combine: worst
+    silent: unknown
+    for: 5m               # as in cloudnative-pg.yaml

@@ -19,6 +19,9 @@ parameters:
   kubernetes_nodes: 3
   containers: 9
   coredns_instances: 3
+  bind_servers: 2
+  unbound_servers: 2
+  postfix_servers: 2
   swarm_managers: 3
   swarm_nodes: 3
   patroni_members: 3
@@ -148,6 +151,15 @@ components:
     extends: [coredns.yaml, coredns-trends.yaml, coredns-forward-trends.yaml, kubernetes-pods.yaml]
     with: { deployment: coredns, deployment_job: kube-dns }
     bind: { host: host, kubernetes: kubernetes }
+  bind:
+    extends: [bind.yaml, bind-trends.yaml]
+    bind: { host: host }
+  unbound:
+    extends: [unbound.yaml, unbound-trends.yaml]
+    bind: { host: host }
+  postfix:
+    extends: [postfix.yaml, postfix-trends.yaml]
+    bind: { host: host }
   swarm-mode:
     extends: [swarm-mode.yaml, swarm-mode-trends.yaml]
     bind: { host: host }

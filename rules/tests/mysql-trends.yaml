@@ -10,6 +10,8 @@ samples: |
   mysql_global_status_slaves_connected{job="mysql",instance="db1:9104"} 1
   mysql_global_status_innodb_row_lock_current_waits{job="mysql",instance="db1:9104"} 0
 answer:
+  mysql-trends/logins/refused: refused{instance="db1:9104"} 0
+  mysql-trends/logins/usual: usual{instance="db1:9104"} 0
   mysql-trends/row-locks/started: waits{instance="db1:9104"} 0
   mysql-trends/statements/started: started{instance="db1:9104"} 2
 tests:
@@ -66,3 +68,19 @@ tests:
     remove: waits
     set: { mysql_global_status_threads_running: 8, mysql_global_status_innodb_row_lock_current_waits: 6 }
     expect: { cluster: healthy }
+  everyday event, somebody mistypes a password:
+    set: { refused: 5 }
+    expect: { cluster: healthy }
+  everyday event, a load balancer probes the port of MySQL:
+    set: { refused: 30, usual: 30 }
+    expect: { cluster: healthy }
+  a client keeps its old password, also when that has become usual:
+    steps:
+      - { at: 1m, set: { refused: 6 } }
+      - { at: 2m59s, expect: { cluster: healthy } }
+      - { at: 3m, expect: { mysql-trends/logins: warning } }
+      - { at: 60m, set: { usual: 6 }, expect: { mysql-trends/logins: warning } }
+      - { at: 61m, set: { refused: 0 }, expect: { cluster: healthy } }
+  the rate of refused logins is no number:
+    set: { refused: NaN }
+    expect: { mysql-trends/logins: unknown }

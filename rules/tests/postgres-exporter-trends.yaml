@@ -4,6 +4,7 @@ rules: ../postgres-exporter-trends.yaml
 samples: |
   up{job="postgres",instance="p1:9187"} 1
 answer:
+  postgres-exporter-trends/archiving: attempts{instance="p1:9187"} 0
   postgres-exporter-trends/statements/running: |
     running{instance="p1:9187",datname="shop"} 2
     running{instance="p1:9187",datname="users"} 1
@@ -40,3 +41,11 @@ tests:
   no exporter answers:
     remove: [running, finished]
     expect: { postgres-exporter-trends/statements: unknown }
+  the archiver fails for five minutes:
+    steps:
+      - { at: 1m, set: { attempts: 1 } }
+      - { at: 5m59s, expect: { cluster: healthy } }
+      - { at: 6m, expect: { postgres-exporter-trends/archiving: warning } }
+  the failures of the archiver are no number:
+    set: { attempts: NaN }
+    expect: { postgres-exporter-trends/archiving: unknown }

@@ -12,7 +12,21 @@ samples: |
 series:
   'mysql_global_status_questions{job="mysql",instance="db1:9104"}': 0+6000x40
   'mysql_global_status_innodb_row_lock_waits{job="mysql",instance="db1:9104"}': 0+600x40
+  'mysql_global_status_aborted_connects{job="mysql",instance="db1:9104"}': 3x40
+  'mysql_global_status_access_denied_errors{job="mysql",instance="db1:9104"}': 3x40
 tests:
+  a client has the wrong password:
+    series: { mysql_global_status_aborted_connects: 3+20x40, mysql_global_status_access_denied_errors: 3+20x40 }
+    expect: { mysql-trends/logins: warning }
+  the port is probed:
+    series: { mysql_global_status_aborted_connects: 3x30 23+20x9 }
+    expect: { mysql-trends/logins: healthy }
+  statements lack a privilege:
+    series: { mysql_global_status_access_denied_errors: 3x30 23+20x9 }
+    expect: { mysql-trends/logins: healthy }
+  MySQL begins to refuse logins:
+    series: { mysql_global_status_aborted_connects: 3x30 23+20x9, mysql_global_status_access_denied_errors: stale }
+    expect: { mysql-trends/logins: warning }
   all is well:
     expect: { mysql-trends/statements: healthy, mysql-trends/row-locks: healthy }
   statements hang:

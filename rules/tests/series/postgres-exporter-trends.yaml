@@ -10,9 +10,20 @@ samples: |
 series:
   'pg_stat_database_xact_commit{job="postgres",instance="db1:9187",datid="5",datname="shop"}': 0+6000x40
   'pg_stat_database_xact_rollback{job="postgres",instance="db1:9187",datid="5",datname="shop"}': 0+3x40
+  'pg_stat_archiver_archived_count{job="postgres",instance="db1:9187",server="localhost:5432"}': 0+1x40
+  'pg_stat_archiver_failed_count{job="postgres",instance="db1:9187",server="localhost:5432"}': 7x40
 tests:
   all is well:
-    expect: { postgres-exporter-trends/statements: healthy }
+    expect: { postgres-exporter-trends/statements: healthy, postgres-exporter-trends/archiving: healthy }
+  the archive is gone:
+    series: { pg_stat_archiver_archived_count: 0+1x10 10x29, pg_stat_archiver_failed_count: 7x10 8+2x29 }
+    expect: { postgres-exporter-trends/archiving: warning }
+  some attempts to archive fail, and the next ones succeed:
+    series: { pg_stat_archiver_failed_count: 7+1x40 }
+    expect: { postgres-exporter-trends/archiving: healthy }
+  nothing is written, so nothing is archived:
+    series: { pg_stat_archiver_archived_count: 9x40 }
+    expect: { postgres-exporter-trends/archiving: healthy }
   statements hang:
     series:
       pg_stat_database_xact_commit: 0+6000x20 120003+3x19

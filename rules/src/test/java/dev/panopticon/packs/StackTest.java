@@ -53,6 +53,7 @@ class StackTest {
             argo-cd: kubernetes warn
             backup: host warn
             billing: windows-host warn, galera hard
+            bind: host warn
             blackbox: haproxy hard
             caddy: host warn, shop soft
             cassandra-criteo: host warn
@@ -108,6 +109,7 @@ class StackTest {
             patroni: etcd hard
             pgbouncer: patroni hard
             php-fpm: host warn
+            postfix: host warn
             postgres-exporter: host warn
             prometheus: host warn, alertmanager soft
             rabbitmq-exporter: host warn
@@ -122,6 +124,7 @@ class StackTest {
             tempo: minio hard, kafka hard
             thanos-store: minio warn
             traefik: host warn
+            unbound: host warn
             vault: host warn
             zookeeper-exporter: host warn
             zookeeper: host warn""");

@@ -5,6 +5,7 @@ import dev.panopticon.core.cluster.Dependency;
 import dev.panopticon.core.cluster.Impact;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Position;
+import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.rules.internal.inventory.StackChoice;
 import dev.panopticon.rules.internal.loader.LoadedCluster.LoadedComponent;
 import dev.panopticon.rules.internal.mapping.MappingReader;
@@ -206,7 +207,12 @@ public final class Stacks {
    * known.
    */
   private Stream<Part> platform(Part part) {
-    boolean resolves = part.kind() == Kind.SERVICE || part.kind() == Kind.PROBE;
+    // The probe of an inner port counts as a store.
+    boolean resolves =
+        part.kind() == Kind.SERVICE
+            || part.kind() == Kind.PROBE
+            || (part.kind() == Kind.STORE
+                && part.component().checks().stream().anyMatch(Signs::isBlackboxProbe));
     boolean runsAnywhere =
         part.kind() != Kind.PROBE
             && part.kind() != Kind.MACHINES

@@ -56,7 +56,8 @@ class InitMixedJobsTest {
 
     List<Target> split =
         Split.byLabels(
-            new Scrapes(PACKS, targets, systems, Set.of(), Map.of(), Set.of(), Set.of()));
+            new Scrapes(
+                PACKS, targets, systems, Set.of(), Map.of(), Set.of(), Set.of(), List.of()));
 
     assertThat(
             split.stream()

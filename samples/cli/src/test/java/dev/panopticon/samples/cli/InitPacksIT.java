@@ -100,7 +100,7 @@ class InitPacksIT {
    */
   private static final String NEED_THEIR_METRIC =
       "caddy|cassandra-criteo|flux|glusterfs-space|istio|rabbitmq|weave-net"
-          + "|keycloak|zookeeper"
+          + "|bind|unbound|keycloak|zookeeper"
           + "|galera|glusterfs|kafka|kafka-kraft|mysql|systemd-units";
 
   /** The labels whose values differ between two clusters. */

@@ -92,9 +92,14 @@ class RightCauseIT {
   }
 
   Stream<Scene> faults() throws IOException {
+    String only = System.getProperty("scenes");
     return scenes().stream()
         .filter(scene -> !scene.name().isEmpty())
-        .filter(scene -> TestSize.includes(scene.toString(), 3));
+        .filter(
+            scene ->
+                only == null
+                    ? TestSize.includes(scene.toString(), 3)
+                    : scene.toString().matches(only));
   }
 
   @BeforeAll

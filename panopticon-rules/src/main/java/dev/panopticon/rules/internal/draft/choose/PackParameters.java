@@ -84,7 +84,7 @@ record PackParameters(Site site, List<Part> all) {
       filled = filled.withKey("title", Value.name(base.titleFor(job.name(), namespace)));
     }
     if (part.kind() == Kind.PROBE) {
-      return filled.withSelection(selection);
+      return withResolvers(filled).withSelection(selection);
     }
     if (part.kind() == Kind.MACHINES && targets.size() == 2 && haveServices(part)) {
       filled =
@@ -94,6 +94,19 @@ record PackParameters(Site site, List<Part> all) {
                   .because("only two machines; their services show how bad a loss is"));
     }
     return filled.withSelection(Selections.identifying(selection, site, targets));
+  }
+
+  private Part withResolvers(Part probes) {
+    if (!site.facts(probes.job()).areResolvers()) {
+      return probes;
+    }
+    Map<String, Value> any = new LinkedHashMap<>();
+    any.put("healthy", Value.text("all"));
+    any.put("warning", Value.text("any"));
+    return probes.withCheckKey(
+        "reachable",
+        "combine",
+        new Value.Fields(any).because("these name servers stand in for each other"));
   }
 
   private Part withJobs(Part part) {

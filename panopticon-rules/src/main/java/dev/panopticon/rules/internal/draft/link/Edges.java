@@ -105,6 +105,12 @@ final class Edges {
 
   /** Returns what the guesses need to know about a component, and its packs do not say. */
   private Optional<Value> hint(Part part) {
+    if (probesResolvers(part)) {
+      Map<String, Value> dns = new LinkedHashMap<>();
+      dns.put("kind", Value.text("platform"));
+      dns.put("used-by-pods", Value.of(true));
+      return Optional.of(new Value.Fields(dns).because("services and probes may need DNS"));
+    }
     if (innerProbes.contains(part.id())) {
       return Optional.of(
           Value.field("kind", Value.text("store")).because("services may need this port"));
@@ -196,9 +202,18 @@ final class Edges {
         .toList();
   }
 
+  private boolean probesResolvers(Part part) {
+    return part.probesAddresses() && site.facts(part.job()).areResolvers();
+  }
+
   private void addProbed(Part probe) {
     List<Target> targets = site.targets(probe.jobs());
-    if (targets.stream().allMatch(this::mayBeNeeded)) {
+    if (probesResolvers(probe)) {
+      all(Kind.PLATFORM).stream()
+          .filter(Part::isUsedByPods)
+          .forEach(to -> add(probe, to, Edge.GUESS));
+    }
+    if (probesResolvers(probe) || targets.stream().allMatch(this::mayBeNeeded)) {
       innerProbes.add(probe.id());
       for (Target target : targets) {
         linker

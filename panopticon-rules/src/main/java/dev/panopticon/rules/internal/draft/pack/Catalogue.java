@@ -1,5 +1,6 @@
 package dev.panopticon.rules.internal.draft.pack;
 
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.rules.internal.loader.source.Packs;
 import java.lang.ref.SoftReference;
 import java.util.Collections;
@@ -52,6 +53,14 @@ public record Catalogue(List<Pack> packs, Map<String, String> skipped) {
     Set<String> all = ofSingles();
     packs.stream().filter(Pack::isSystem).map(Pack::selectors).forEach(all::addAll);
     return all;
+  }
+
+  /** Returns the selectors that find probes. */
+  public List<String> ofProbes() {
+    return packs.stream()
+        .filter(pack -> pack.kind() == Kind.PROBE)
+        .flatMap(pack -> pack.selectors().stream())
+        .toList();
   }
 
   /** Returns the selectors that only find single servers, so that another pack may suit better. */

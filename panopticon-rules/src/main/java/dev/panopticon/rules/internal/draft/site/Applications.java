@@ -10,12 +10,14 @@ import dev.panopticon.rules.internal.inventory.Address;
 import dev.panopticon.rules.internal.inventory.Backend;
 import dev.panopticon.rules.internal.inventory.Copies;
 import dev.panopticon.rules.internal.inventory.Job;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import java.util.function.Predicate;
 
 /**
  * What the {@link Shapes} show of the jobs that are no known system.
@@ -52,11 +54,21 @@ public record Applications(
         && shapes.filter(all -> !all.matches("exporters", job.name())).isPresent();
   }
 
-  /** Returns the counter that fits a job best. Nothing is guessed for an exporter. */
+  /** Returns the counter that fits a job best. */
   public Optional<ServiceCounter> counter(Job job) {
-    return counters(job).stream()
-        .filter(one -> mayBeApplication(job) || one.fit() != Fit.GUESS)
-        .findFirst();
+    return counters(job).stream().findFirst();
+  }
+
+  /**
+   * Returns a copy that guesses no counter of failures for exporters. An application may register
+   * one with its first failure, but an exporter shows all its counters from the start.
+   */
+  public Applications withoutGuesses(Predicate<Job> isExporter) {
+    Map<Job, List<ServiceCounter>> existing = new HashMap<>(countersByJob);
+    existing.replaceAll(
+        (job, all) ->
+            all.stream().filter(one -> one.fit() != Fit.GUESS || !isExporter.test(job)).toList());
+    return new Applications(shapes, pack, metricsByJob, existing);
   }
 
   /** Returns the counters that fit a job, the best one first. */

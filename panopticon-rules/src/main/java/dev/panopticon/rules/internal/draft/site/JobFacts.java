@@ -18,6 +18,7 @@ import java.util.Set;
  * @param lists the values that its packs find for their list parameters
  * @param retired its instances that were renamed or given up
  * @param wasNeverUp whether every scrape of the last week has failed
+ * @param areResolvers whether it probes name servers that stand in for each other
  */
 public record JobFacts(
     Optional<String> connection,
@@ -26,9 +27,11 @@ public record JobFacts(
     Set<String> conditions,
     Map<String, List<String>> lists,
     List<String> retired,
-    boolean wasNeverUp) {
+    boolean wasNeverUp,
+    boolean areResolvers) {
   static final JobFacts NONE =
-      new JobFacts(Optional.empty(), List.of(), Set.of(), Set.of(), Map.of(), List.of(), false);
+      new JobFacts(
+          Optional.empty(), List.of(), Set.of(), Set.of(), Map.of(), List.of(), false, false);
 
   /** Copies the collections. */
   public JobFacts {

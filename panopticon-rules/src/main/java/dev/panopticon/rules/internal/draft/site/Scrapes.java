@@ -23,6 +23,8 @@ import java.util.Set;
  *     pack
  * @param batchPods the pods of Kubernetes Jobs
  * @param jobsWithSidecars the jobs that also scrape the sidecar of the Prometheus operator
+ * @param resolvers the jobs and instances of each group of probed name servers that stand in for
+ *     each other
  */
 public record Scrapes(
     Catalogue catalogue,
@@ -31,12 +33,14 @@ public record Scrapes(
     Set<List<String>> strangers,
     Map<String, List<Labels>> clusterLabels,
     Set<String> batchPods,
-    Set<String> jobsWithSidecars) {
+    Set<String> jobsWithSidecars,
+    List<Set<List<String>>> resolvers) {
 
   /** Copies the collections. */
   public Scrapes {
     targets = List.copyOf(targets);
     systemsByInstance = Copies.ofSets(systemsByInstance);
+    resolvers = List.copyOf(resolvers);
     strangers = Set.copyOf(strangers);
     clusterLabels = Copies.ofLists(clusterLabels);
     batchPods = Collections.unmodifiableSet(new LinkedHashSet<>(batchPods));
@@ -48,6 +52,15 @@ public record Scrapes(
    */
   public Set<String> systems(Target target) {
     return systemsByInstance.getOrDefault(Target.key(target.labels()), Set.of());
+  }
+
+  /**
+   * Returns whether some targets are probes of several name servers that stand in for each other.
+   */
+  public boolean areResolvers(List<Target> some) {
+    List<List<String>> keys =
+        some.stream().map(one -> Target.key(one.labels())).distinct().toList();
+    return keys.size() > 1 && resolvers.stream().anyMatch(group -> group.containsAll(keys));
   }
 
   /** Returns whether a target is known to be another program than the systems in its job. */

@@ -37,7 +37,7 @@ public final class Split {
     List<Target> split = WorkloadParts.of(scrapes, targets, independent);
     split = SharedJobs.namedApart(SharedJobs.splitEach(split, SharedJobs::byNamespace));
     split = SharedJobs.splitEach(split, new SidecarStores(scrapes)::split);
-    split = ProbedPorts.split(scrapes.catalogue().packs(), split, scrapes::systems);
+    split = ProbedPorts.split(scrapes, split);
     return JobParts.withoutSidecars(scrapes.jobsWithSidecars(), split);
   }
 }

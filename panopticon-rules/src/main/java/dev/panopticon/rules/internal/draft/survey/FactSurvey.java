@@ -13,6 +13,7 @@ import dev.panopticon.rules.internal.draft.site.Applications;
 import dev.panopticon.rules.internal.draft.site.JobFacts;
 import dev.panopticon.rules.internal.draft.site.PackMatches;
 import dev.panopticon.rules.internal.draft.site.RefusalException;
+import dev.panopticon.rules.internal.draft.site.Scrapes;
 import dev.panopticon.rules.internal.inventory.Backend;
 import dev.panopticon.rules.internal.inventory.Call;
 import dev.panopticon.rules.internal.inventory.Inventory;
@@ -43,7 +44,7 @@ record FactSurvey(
     Applications applications,
     RetiredTargets retired,
     Map<String, String> omissions) {
-  Map<Job, JobFacts> run() throws RefusalException {
+  Map<Job, JobFacts> run(Scrapes scrapes) throws RefusalException {
     List<Job> open = jobsExcept(Pack::isSystem);
     Map<Job, String> connections =
         open.isEmpty()
@@ -67,7 +68,8 @@ record FactSurvey(
               conditions(job, packs),
               lists(job, packs),
               retired.instances(job, inventory.targets(List.of(job))),
-              wasNeverUp(job)));
+              wasNeverUp(job),
+              scrapes.areResolvers(inventory.targets(List.of(job)))));
     }
     return facts;
   }

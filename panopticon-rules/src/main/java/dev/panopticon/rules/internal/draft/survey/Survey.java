@@ -11,6 +11,7 @@ import dev.panopticon.rules.internal.counter.Shapes;
 import dev.panopticon.rules.internal.draft.pack.Catalogue;
 import dev.panopticon.rules.internal.draft.pack.Pack;
 import dev.panopticon.rules.internal.draft.site.Applications;
+import dev.panopticon.rules.internal.draft.site.JobFacts;
 import dev.panopticon.rules.internal.draft.site.Members;
 import dev.panopticon.rules.internal.draft.site.PackMatches;
 import dev.panopticon.rules.internal.draft.site.RefusalException;
@@ -101,7 +102,19 @@ public final class Survey {
         Strangers.find(server, targets, systems),
         clusterLabels(targets),
         targets.stream().anyMatch(Target::isPod) ? server.values(BATCH_PODS, "pod") : Set.of(),
-        server.values("group by (job) (up{%s})".formatted(Job.SIDECAR), "job"));
+        server.values("group by (job) (up{%s})".formatted(Job.SIDECAR), "job"),
+        ResolverSurvey.run(server, probes(targets, systems)));
+  }
+
+  private List<Target> probes(List<Target> targets, Map<List<String>, Set<String>> systems) {
+    List<String> ofProbes = catalogue.ofProbes();
+    return targets.stream()
+        .filter(one -> one.state() != Target.State.GONE)
+        .filter(
+            one ->
+                !Collections.disjoint(
+                    systems.getOrDefault(Target.key(one.labels()), Set.of()), ofProbes))
+        .toList();
   }
 
   private Map<String, List<Labels>> clusterLabels(List<Target> targets) throws RefusalException {
@@ -190,14 +203,20 @@ public final class Survey {
     FactSurvey facts =
         new FactSurvey(server, catalogue, inventory, matches, applications, retired, omissions);
     Owners owners = WorkloadSurvey.owners(server);
+    Map<Job, JobFacts> ofJobs = facts.run(scrapes);
     return new Site(
         server.where(),
         catalogue,
         inventory.withOwners(owners).withBackends(facts.backends()).withCalls(facts.calls()),
         reader.machineLabel(),
         matches,
-        applications,
-        facts.run(),
+        applications.withoutGuesses(
+            job ->
+                !applications.mayBeApplication(job)
+                    || Optional.ofNullable(ofJobs.get(job))
+                        .flatMap(JobFacts::connection)
+                        .isPresent()),
+        ofJobs,
         WorkloadSurvey.facts(server, owners),
         families,
         omissions,
