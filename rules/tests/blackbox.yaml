@@ -149,3 +149,32 @@ tests:
     parameters: *p
     remove: '{__name__=~".+"}'
     expect: { blackbox/up: unknown }
+  outage, a site hangs for longer than the scrape of its probe:
+    parameters: *p
+    set: &hangs { 'up{instance="https://shop.example.org"}': 0 }
+    remove: &results '{__name__=~"probe_.*",instance="https://shop.example.org"}'
+    add: &timeout { 'scrape_duration_seconds{job="blackbox",instance="https://shop.example.org"}': 10.001 }
+    expect: { blackbox/reachable/https://shop.example.org: critical, blackbox: critical, blackbox/up: healthy, blackbox/duration: healthy }
+  outage, the same without a staleness marker:
+    parameters: *p
+    set: *hangs
+    add: *timeout
+    expect: { blackbox/reachable: critical }
+  a scrape that fails at once is no timeout:
+    parameters: *p
+    set: *hangs
+    remove: *results
+    add: { 'scrape_duration_seconds{job="blackbox",instance="https://shop.example.org"}': 0.002 }
+    expect: { blackbox: unknown }
+  the exporter is cut off, so all scrapes time out:
+    parameters: *p
+    set: { up: 0 }
+    remove: '{__name__=~"probe_.*"}'
+    add: *timeout
+    expect: { blackbox: unknown }
+  one of two exporters is cut off:
+    parameters: *p
+    add:
+      'up{job="blackbox",instance="https://shop.example.org",from="abroad"}': 0
+      'scrape_duration_seconds{job="blackbox",instance="https://shop.example.org",from="abroad"}': 10.001
+    expect: { blackbox/reachable: healthy }

@@ -34,7 +34,7 @@ final class CheckStages {
   private final UnaryOperator<String> nodeName;
 
   CheckStages(Change.Scenario scenario) {
-    this.scenario = with(scenario.cluster().withoutEndedSeries(scenario.snapshot()), scenario);
+    this.scenario = with(scenario.cluster().corrected(scenario.snapshot()), scenario);
     this.cluster = scenario.cluster();
     this.hostNames = HostNames.in(scenario.snapshot(), cluster.coverage().machines());
     List<String> inMaintenance =

@@ -65,6 +65,8 @@ public final class Cluster {
   private final Supplier<NeededReads> neededReads = new Memoized<>(() -> new NeededReads(this));
   private final Supplier<CountedTargets> countedTargets =
       new Memoized<>(() -> CountedTargets.of(this));
+  private final Supplier<TimedOutProbes> timedOutProbes =
+      new Memoized<>(() -> TimedOutProbes.of(this));
   private final Supplier<ReadJobs> readJobs = new Memoized<>(this::newReadJobs);
 
   /**
@@ -622,10 +624,11 @@ public final class Cluster {
   }
 
   /**
-   * Returns a snapshot without the series that have ended, although no staleness marker says so.
+   * Returns a snapshot without the series that have ended, although no staleness marker says so,
+   * and with the results of the probes that have timed out.
    */
-  Snapshot withoutEndedSeries(Snapshot snapshot) {
-    Snapshot counted = countedTargets.get().once(snapshot);
+  Snapshot corrected(Snapshot snapshot) {
+    Snapshot counted = timedOutProbes.get().asFailed(countedTargets.get().once(snapshot));
     return settings
         .coverage
         .replaced()

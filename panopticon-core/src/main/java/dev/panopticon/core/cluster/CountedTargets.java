@@ -67,7 +67,7 @@ record CountedTargets(Set<Query> queries, Map<Query, Query> ofAllRoles, String h
         .filter(wider -> !wider.equals(query.text()));
   }
 
-  private static boolean isPlain(String query) {
+  static boolean isPlain(String query) {
     try {
       Selector unused = Selector.parse(query);
       return true;

@@ -94,21 +94,27 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
             ? standIn.isPresent() || (isAftermath && raw.isAnswered() && !times.better().isZero())
             : measured != inEffect && (isAftermath || (!times.worse().isZero() && raw.isFading()));
     boolean mayHover = times.flapping().isZero() && !raw.check().hover().isZero();
+    boolean countsOutages = BriefOutages.areCounted(raw.check());
     Changes changes =
-        mayHover
-            ? crossings(before, raw, at)
-            : FlappingDetector.next(
-                before.changes(), measured != before.measured(), at, times.flapping());
+        countsOutages
+            ? BriefOutages.next(inEffect, before.changes(), raw, at, isAftermath)
+            : mayHover
+                ? crossings(before, raw, at)
+                : FlappingDetector.next(
+                    before.changes(), measured != before.measured(), at, times.flapping());
     boolean hovers =
         mayHover && inEffect == Rating.WARNING && measured.isHealthy() && changes.at().size() > 1;
     Streaks streaks = Streaks.next(inEffect, before, raw, at, isByShare, unknownUntil);
 
     Rating ofStreaks =
         raw.isAnswered() ? streaks.rating(inEffect, times.worse(), at, isByShare) : Rating.HEALTHY;
-    Rating now =
+    Rating byHoldTimes =
         mustWait || hovers
             ? inEffect
             : Rating.worst(reached(inEffect, standing, at, times), ofStreaks);
+    Optional<String> returning =
+        countsOutages ? BriefOutages.warning(changes, at) : Optional.empty();
+    Rating now = returning.isPresent() ? Rating.worst(byHoldTimes, Rating.WARNING) : byHoldTimes;
     Waits waits =
         Waits.next(
             before,
@@ -135,7 +141,11 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
             : raw.held(
                 now,
                 memory.evidence(),
-                hovers ? hovering(changes, raw) : why(now, memory, standIn, raw, at));
+                returning
+                    .filter(any -> now == Rating.WARNING)
+                    .orElseGet(
+                        () ->
+                            hovers ? hovering(changes, raw) : why(now, memory, standIn, raw, at)));
     return new HoldTimeFilter(shown, memory).remarkOnFlapping(at, times.flapping());
   }
 

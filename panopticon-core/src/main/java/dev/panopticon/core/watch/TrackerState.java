@@ -322,7 +322,8 @@ public record TrackerState(
   /**
    * The recent changes of a check's rating, used to detect that it changes too often (flapping). A
    * change counts even if it was too brief to outlast the check's {@code for} or {@code
-   * recover-for} delay.
+   * recover-for} delay. A check on failed requests that does not detect flapping keeps the times of
+   * its brief outages here.
    *
    * @param at the times of the changes, oldest first; changes that are close together count as one
    * @param flapping whether the check is flapping, which means that its rating changes too often

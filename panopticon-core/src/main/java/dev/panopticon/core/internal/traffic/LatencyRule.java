@@ -36,6 +36,9 @@ public record LatencyRule(Duration window, Limits limits, double outliers, doubl
   /** A stalled service takes this many times as long as its limit allows, and as it did before. */
   private static final int STALLED = 10;
 
+  /** The share of the requests from which those that hang are an outage, although others work. */
+  private static final double HANGING = 0.2;
+
   private static final double NEARLY_ALWAYS = 0.9;
 
   @Override
@@ -43,14 +46,26 @@ public record LatencyRule(Duration window, Limits limits, double outliers, doubl
     return isStalled(numbers) && wasQuick(numbers) ? Rating.CRITICAL : byLimits(numbers);
   }
 
-  /** Returns whether the latest requests take so long that users give up. */
+  /** Returns whether many of the latest requests take so long that users give up. */
   public boolean isStalled(Numbers numbers) {
     Window recent = Window.recent(window);
     double requests = recent.requests(numbers);
     return criticalFrom > 0
         && requests > 0
-        && recent.seconds(numbers) >= stalledFrom() * requests
-        && numbers.get(recent.name(QUICK)) < requests / 2;
+        && (areMostStalled(recent, numbers) || doSomeHang(recent, numbers));
+  }
+
+  private boolean areMostStalled(Window in, Numbers numbers) {
+    return in.seconds(numbers) >= stalledFrom() * in.requests(numbers)
+        && numbers.get(in.name(QUICK)) < in.requests(numbers) / 2;
+  }
+
+  /** No client waits for minutes, so requests that last longer are streams that end together. */
+  private boolean doSomeHang(Window in, Numbers numbers) {
+    double slow = in.requests(numbers) - numbers.get(in.name(QUICK));
+    return slow >= Math.max(FEW, HANGING * in.requests(numbers))
+        && in.seconds(numbers) >= stalledFrom() * slow
+        && in.seconds(numbers) <= MEDIUM.length().toSeconds() * slow;
   }
 
   /** Returns the mean in seconds from which users give up. */
@@ -68,7 +83,7 @@ public record LatencyRule(Duration window, Limits limits, double outliers, doubl
     List<Boolean> wasQuick = earlier.stream().map(one -> STALLED * one <= mean).toList();
     int quick = Collections.frequency(wasQuick, true);
     int beforeTheRise = wasQuick.lastIndexOf(true) + 1;
-    return mean >= stalledFrom() && quick >= 2 && quick >= NEARLY_ALWAYS * beforeTheRise;
+    return mean >= HANGING * stalledFrom() && quick >= 2 && quick >= NEARLY_ALWAYS * beforeTheRise;
   }
 
   /** Compares with the minutes before the short window. Reports and long polls are always slow. */
