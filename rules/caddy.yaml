@@ -45,8 +45,12 @@ needs:
 changes:
   reload: caddy_config_last_reload_success_timestamp_seconds{job="${caddy_job}"}
 backends:
-  # A client can make up a host, but gets at most a redirect for it.
-  found-by: group by (job, instance, host) (caddy_http_request_duration_seconds_count{host!~"|_other",handler!="static_response",code=~"[235].."})
+  # A client can make up a host. It gets a redirect, or an empty 200 under a wildcard certificate. So a host without
+  # errors needs ten requests, and answers that are not empty.
+  found-by: >-
+    group by (job, instance, host) (caddy_http_request_duration_seconds_count{host!~"|_other",handler!="static_response",code=~"5.."})
+    or (sum by (job, instance, host) (caddy_http_request_duration_seconds_count{host!~"|_other",handler!="static_response",code=~"[23].."}) >= 10
+    unless sum by (job, instance, host) (caddy_http_response_size_bytes_sum{host!~"|_other",handler!="static_response"}) == 0)
   by: host
   checks:
     errors: { title: Failed requests at Caddy }

@@ -93,6 +93,36 @@ class DockerLinksIT {
   }
 
   @Test
+  void hostsThatOnlyAScannerAskedFor_areNoComponents() throws Exception {
+    add(machine("one"), "office", "caddy", "wiki");
+    site.others =
+        out -> {
+          scrapeProxy(out, "caddy", "one", Map.of("news", 200));
+          answered(out, "cpanel", 200, 1, 0);
+          answered(out, "admin", 200, 500, 0);
+          answered(out, "rare", 200, 10, 9_000);
+          answered(out, "broken", 502, 1, 0);
+        };
+    site.run(12);
+
+    try (SiteServer server = new SiteServer(site.scrapes, folder)) {
+      Instant now = site.scrapes.now().minus(Scrapes.INTERVAL);
+      assertThat(server.discover(server.init(now), now).components())
+          .map(it -> it.id())
+          .filteredOn(id -> id.endsWith("-example-org"))
+          .containsExactlyInAnyOrder("news-example-org", "rare-example-org", "broken-example-org");
+    }
+  }
+
+  private static void answered(Scrapes out, String host, int code, int requests, int bytes) {
+    String labels =
+        "job=caddy,instance=one:2019,handler=subroute,host=%s.example.org,code=%d"
+            .formatted(host, code);
+    out.gauge("caddy_http_request_duration_seconds_count", labels, requests);
+    out.gauge("caddy_http_response_size_bytes_sum", labels, bytes);
+  }
+
+  @Test
   void serviceBehindTraefik_isTheOnlyCauseOfItsOwnFailures() throws Exception {
     add(machine("one"), "office", "traefik", "api", "wiki", "portal");
     site.others =
