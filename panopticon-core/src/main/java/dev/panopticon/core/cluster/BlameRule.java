@@ -137,12 +137,12 @@ enum BlameRule {
    * dependency that only fails requests, and a proxy answers scrapes without its backends. The rule
    * does not apply if each of the two may need the other. The same holds for pods that stop being
    * ready after a store has failed, because their probes or their start often need it, and for an
-   * exporter that can no longer connect to its system after DNS has failed.
+   * exporter that stops answering, or can no longer connect to its system, after DNS has failed.
    */
   BLOCKED_SERVICE(Certainty.GUESS, "FAULT stopped answering when it failed") {
     @Override
     boolean isFor(Trouble fault) {
-      return (fault.showsOnlyAbsence() || fault.means(Meaning.PODS)) && !fault.isOf(Kind.PROXY);
+      return fault.showsOnlyAbsence() || fault.means(Meaning.PODS);
     }
 
     @Override
@@ -152,7 +152,7 @@ enum BlameRule {
               .ofDirectDependencies(fault)
               .filter(one -> one.isCritical() && !one.component().representsMachines())
               .filter(one -> !one.isSymptom() || one.means(Meaning.PROBE))
-              .filter(one -> all.waitsFor(one, fault)),
+              .filter(one -> !fault.isOf(Kind.PROXY) && all.waitsFor(one, fault)),
           all.ofDnsThatExporterLacks(fault));
     }
 

@@ -16,8 +16,8 @@ record Harm(ComponentStatus component, CheckStatus check) {
       Comparator.<Harm, Rating>comparing(harm -> harm.check().rating())
           .thenComparing(harm -> harm.kind() != Kind.PROXY || Signs.isOfSites(harm.check().check()))
           .thenComparing(harm -> !Signs.isProbe(harm.check().check()))
-          .thenComparing(harm -> harm.kind() != Kind.PROXY)
-          .thenComparing(harm -> StatusSummary.failedShare(harm.check()).isPresent());
+          .thenComparing(harm -> StatusSummary.failedShare(harm.check()).isPresent())
+          .thenComparing(harm -> Signs.isOfSites(harm.check().check()));
 
   /** Returns the harm among some components. Of equals, it is that of the one closest to users. */
   static Optional<Harm> among(Collection<String> ids, ClusterStatus status) {

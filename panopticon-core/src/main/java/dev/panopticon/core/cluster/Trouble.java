@@ -1,6 +1,5 @@
 package dev.panopticon.core.cluster;
 
-import dev.panopticon.core.check.Check.ExporterSignal;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.VoterStatus;
@@ -135,11 +134,9 @@ record Trouble(
     return check != null && (Signs.isLiveness(check.check()) || !Signs.provesFault(check));
   }
 
-  /** Returns whether an exporter says that it cannot connect to its system. */
-  boolean isRefusedExporter() {
-    return check != null
-        && check.check().exporter().orElse(null) == ExporterSignal.CONNECTION
-        && Signs.provesFault(check);
+  /** Returns whether an exporter does not answer, or says that it cannot connect to its system. */
+  boolean isOfExporter() {
+    return check != null && check.check().exporter().isPresent() && Signs.provesFault(check);
   }
 
   /** Returns the voters whose samples show the fault in this round. */

@@ -348,7 +348,7 @@ final class Troubles {
   }
 
   /**
-   * Returns the outages of DNS that began as an exporter lost the connection to its system. Any
+   * Returns the outages of DNS that began as an exporter fell silent or lost its connection. Any
    * other measured fault of that system shows that it has broken too.
    */
   Stream<Trouble> ofDnsThatExporterLacks(Trouble fault) {
@@ -362,11 +362,11 @@ final class Troubles {
         .filter(
             dns ->
                 own.stream()
-                    .filter(Trouble::isRefusedExporter)
+                    .filter(Trouble::isOfExporter)
                     .anyMatch(
-                        refused ->
-                            Timing.followsAtOnce(dns, refused)
-                                || Timing.isKnownCause(dns, refused)));
+                        exporter ->
+                            Timing.followsAtOnce(dns, exporter)
+                                || Timing.isKnownCause(dns, exporter)));
   }
 
   private boolean followsFrom(Trouble cause, Trouble down) {
