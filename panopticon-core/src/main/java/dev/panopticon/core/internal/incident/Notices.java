@@ -3,6 +3,7 @@ package dev.panopticon.core.internal.incident;
 import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.evidence.Kind;
+import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.incident.Failure.Notice;
 import dev.panopticon.core.incident.Failure.Place;
 import dev.panopticon.core.incident.Incident;
@@ -118,7 +119,7 @@ record Notices(
           Stream.concat(causes.stream(), pagesOfItsNode(failure, incident)).toList()) {
         if (!failure.severity.isWorseThan(incident.severityOf(cause))
             && !isNewSinceAcknowledged(failure, cause, incident)
-            && !isProbeOfOtherTeam(failure, cause)) {
+            && !hurtsOtherTeam(failure, cause)) {
           return true;
         }
       }
@@ -166,10 +167,16 @@ record Notices(
             .isPresent();
   }
 
-  /** A team that watches an address wants to hear of its outage, whoever has caused it. */
-  private boolean isProbeOfOtherTeam(TrackedFailure failure, String cause) {
-    return failure.isCritical()
-        && blame.kind(failure.place) == Kind.PROBE
-        && !round.hasTeamOf(cause, failure.component());
+  /** A team hears of an outage of its service or address, whoever has caused it. */
+  private boolean hurtsOtherTeam(TrackedFailure failure, String cause) {
+    if (!failure.isCritical() || round.hasTeamOf(cause, failure.component())) {
+      return false;
+    }
+    return switch (blame.kind(failure.place)) {
+      case PROBE -> true;
+      case PROXY, STORE, MACHINES -> false;
+      case SERVICE, UNKNOWN, PLATFORM ->
+          round.check(failure.place).filter(one -> Signs.isOfUsers(one.check())).isPresent();
+    };
   }
 }

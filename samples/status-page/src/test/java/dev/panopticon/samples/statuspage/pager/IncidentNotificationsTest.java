@@ -84,6 +84,17 @@ class IncidentNotificationsTest {
         store: jobs store web
         store: -jobs -store -web
 
+      a written dependency hurts a service of the same team
+        written store=0 120 web=0 300 store=1 web=1 60
+        store: store
+        store: -store
+
+      it hurts a service of another team
+        written-for-team store=0 120 web=0 300 store=1 web=1 60
+        store: store
+        store: store web
+        store: -store -web
+
       the symptom of another team pauses
         two-teams store=0 jobs=0 300 jobs=1 180 jobs=0 300 store=1 jobs=1 60
         store: jobs store
@@ -371,6 +382,8 @@ class IncidentNotificationsTest {
                     "shop.yaml",
                     RULES.replace("depends-on:", "labels: { team: shop }\n    depends-on:"),
                     Map.of());
+        case "written" -> rules = withWrittenDependencies("{}");
+        case "written-for-team" -> rules = withWrittenDependencies("{ team: shop }");
         case "second-store" -> rules = withSecondStore();
         case "end" -> page.endMaintenance();
         case "restart" -> {
@@ -439,6 +452,12 @@ class IncidentNotificationsTest {
         """;
     return RuleFiles.parse(
         "shop.yaml", RULES.replace("  web:\n    depends-on: { store: maybe }\n", more), Map.of());
+  }
+
+  private static Cluster withWrittenDependencies(String labels) {
+    String written = "labels: " + labels + "\n    depends-on: { store: soft }";
+    return RuleFiles.parse(
+        "shop.yaml", RULES.replace("depends-on: { store: maybe }", written), Map.of());
   }
 
   /** Returns the rules with a team, and with a kind for the users of the store. */
