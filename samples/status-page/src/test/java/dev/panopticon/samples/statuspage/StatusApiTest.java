@@ -115,7 +115,7 @@ class StatusApiTest {
         .isEqualTo(
             "{\"id\":\"docker-swarm\",\"title\":\"Docker"
                 + " Swarm\",\"rating\":\"critical\",\"own\":\"healthy\",\"role\":\"affected\",\"service\":\"not-measured\",\"recovering\":false,"
-                + "\"blind\":false,\"removed\":false,\"explainedBy\":[],\"because\":[\"consul"
+                + "\"blind\":false,\"removed\":false,\"explainedBy\":[],\"link\":null,\"because\":[\"consul"
                 + " is critical (hard)\"],\"maintenance\":null,"
                 + "\"acknowledgement\":null,\"distance\":\"already"
                 + " critical\",\"since\":"
