@@ -6,8 +6,8 @@ adaptable: true
 title: HAProxy
 description: Spreads requests over the servers of each backend.
 runbook: >-
-  First: `curl -s http://localhost:8405/metrics | grep 'server_status.*DOWN.* 1$'` on the HAProxy that is named, with
-  the port of your metrics frontend. It lists the servers that fail their health checks.
+  First: `curl -s http://localhost:8405/metrics | grep -E 'server_status.*(DOWN|MAINT).* 1$'` on the HAProxy that is named,
+  with the port of your metrics frontend. It lists the servers that fail their health checks, or are in maintenance.
 parameters:
   haproxy_servers: { type: number, min: 1, description: number of HAProxy instances }
   haproxy_full:
