@@ -157,7 +157,7 @@ final class ComponentFaults {
               () ->
                   (status.reason().isPresent()
                           ? "%s has not recovered"
-                          : "%s has recovered, but what failed with it has not yet")
+                          : "%s passes its checks again, but what failed with it has not recovered yet")
                       .formatted(name));
     }
     if ((failing.isEmpty() || rating.isWorseThan(failing.get(0).rating()))
@@ -200,7 +200,7 @@ final class ComponentFaults {
       return clauses.of(liveness.get()) + "; " + clauses.of(first);
     }
     if (rank(first) == 0
-        || (rank(first) == 1 && !isOnlyInstanceDown(liveness.get()))
+        || (rank(first) == 1 && !isOnlyInstanceDown(liveness.get()) && !isUnseen(liveness.get()))
         || (rank(first) == 4 && !Signs.isAllDown(liveness.get()))) {
       return clauses.of(first)
           + (Signs.provesFault(first) ? "; " : ": ")
@@ -233,6 +233,11 @@ final class ComponentFaults {
         && Signs.provesFault(liveness)
         && Signs.votes(liveness).expected() == 1
         && CheckClauses.isOfNodes(liveness);
+  }
+
+  /** A system whose exporters are all silent reports nothing, not even a missing leader. */
+  private static boolean isUnseen(CheckStatus liveness) {
+    return Signs.isScrape(liveness.check()) && Signs.votes(liveness).healthy() == 0;
   }
 
   /**
@@ -272,7 +277,9 @@ final class ComponentFaults {
           + "; the requests of %s are not measured"
               .formatted(Text.list(unseen, MAX_NAMED, " and ", " and "));
     }
-    return !unmeasured.mayHideCause(needed) || !status.explainedBy().isEmpty()
+    return !unmeasured.mayHideCause(needed)
+            || !status.explainedBy().isEmpty()
+            || !surroundings().isEmpty()
         ? where
         : where
             + "; the checks of %s do not explain this, so its cause may not be measured"

@@ -264,7 +264,7 @@ class StatusSentencesTest {
             """
             2026-01-01T00:00:00Z shop: HEALTHY, web serves its requests
             2026-01-01T00:02:00Z shop: CRITICAL, 50 % of the requests to web fail. Root cause postgres is critical: PostgreSQL has no primary (0 primaries instead of 1): it does not answer on db1. First: `pg_isready`, then read the server's log.
-            2026-01-01T00:04:00Z shop: CRITICAL, 30 % of the requests to web fail. PostgreSQL has recovered, but what failed with it has not yet.
+            2026-01-01T00:04:00Z shop: CRITICAL, 30 % of the requests to web fail. PostgreSQL passes its checks again, but what failed with it has not recovered yet.
             2026-01-01T00:06:00Z shop: HEALTHY, web serves its requests. postgres is healthy again.
             """);
     assertThat(screens.get(3)).contains("postgres  critical  root cause  since 00:02 UTC (1 min)");

@@ -128,7 +128,7 @@ class SummaryTest {
           """
           0 1     | shop still runs, but db has no primary | web serves its requests.
           0 2     | shop is critical: db has no primary    | ''
-          1 1 0 0 1 0 | shop is down: db is recovering     | Users are affected: web fails requests. db has recovered, but what failed with it has not yet.
+          1 1 0 0 1 0 | shop is down: db is recovering     | Users are affected: web fails requests. db passes its checks again, but what failed with it has not recovered yet.
           """)
   void headline_withAGuessedDependency_dependsOnWhatUsersGet(
       String values, String headline, String detail, @TempDir Path folder) throws IOException {
