@@ -44,7 +44,7 @@ class CoreArchitectureTest {
       cluster lazy text promql sample rating machine traffic check plan evidence node
       series sample rating check cluster
       insight text promql sample rating machine check evidence node cluster
-      incident text rating check evidence node cluster insight
+      incident text rating traffic check evidence node cluster insight
       message text rating check evidence node cluster insight incident
       watch message fatal lazy text promql sample rating machine traffic check plan evidence node cluster insight incident
       """
