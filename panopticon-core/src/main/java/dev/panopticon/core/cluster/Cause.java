@@ -250,7 +250,9 @@ public final class Cause {
     Set<String> ids = new HashSet<>(components());
     ids.addAll(affected());
     Harm harm = isSource() ? null : Harm.among(ids, status).orElse(null);
-    if (harm == null || (!isNodes() && harm.id().equals(id()))) {
+    if (harm == null
+        || (!isNodes() && harm.id().equals(id()))
+        || sentence().startsWith(sentences.describe(harm))) { // a copy of the proxy's check
       return sentence();
     }
     LinkSentences links = sentences.links();

@@ -205,5 +205,8 @@ class RightCauseIT {
         .as(all)
         .containsExactlyInAnyOrder(scene.expected().get(1).split(" ", -1));
     assertThat(worst.causes().toString()).contains(scene.expected().get(2));
+    assertThat(worst.causes())
+        .allSatisfy(
+            cause -> assertThat(cause.title().split("; |\\.$", -1)).doesNotHaveDuplicates());
   }
 }
