@@ -48,7 +48,7 @@ class CauseSentencesTest {
 
     for (int second = 45; second < 165; second += 15) {
       assertThat(sentence(second, "answers 1,failed 0"))
-          .containsAnyOf("has recovered", "is back")
+          .containsAnyOf("passes its checks again", "is back")
           .doesNotContain("rejected");
     }
     assertThat(sentence(180, "answers 1,failed 0"))
