@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What is right during an event and the recovery from it. Causes are regular expressions. */
@@ -66,14 +67,21 @@ interface Expected {
         .and(pageCount(2));
   }
 
-  /** If plain alerts page, the team of the cause has been paged by then, or soon after. */
+  /**
+   * If plain alerts page, the team of the cause has been paged by then, or soon after. The alert
+   * that kube-state-metrics is down is about an observer, and says nothing of the cause.
+   */
   static Expected asSoonAsPlainAlerts(String cause) {
     return rounds -> {
       SortedMap<Instant, Set<String>> active = new TreeMap<>();
       active.put(rounds.get(0).at().minus(Scrapes.INTERVAL), rounds.get(0).earlierPlainAlerts());
       Set<String> teams = new HashSet<>();
       for (Seen one : rounds) {
-        active.put(one.at(), one.plainAlerts());
+        active.put(
+            one.at(),
+            one.plainAlerts().stream()
+                .filter(alert -> !alert.contains("kube-state-metrics"))
+                .collect(Collectors.toSet()));
         one.teams().entrySet().stream()
             .filter(team -> team.getKey().matches(cause))
             .forEach(team -> teams.add(team.getValue()));
