@@ -54,7 +54,8 @@ class AlertmanagerIT {
       "Consul has no leader: 0 of 3 healthy, 2 needed (node1: 0, node2: 0, node3: 0, needs value"
           + " == 1)";
   private static final String STATUS_PAGE = "https://status.example.org/#docker-swarm";
-  private static final String TAKES_DOWN = "takes down: docker-swarm, weave-net, application";
+  private static final String TAKES_DOWN =
+      "takes down: docker-swarm\npasses a warning on to: weave-net, application";
 
   @Parameter Generation generation;
   @TempDir Path temp;
