@@ -61,12 +61,24 @@ record Aftermath(TrackerState before, Cluster cluster, Instant at) {
     boolean hasWaitedSinceOutage =
         !memory.standing().isEmpty()
             && endsOfOutages(component, range)
-                .filter(end -> memory.standing().values().stream().allMatch(end::isAfter))
+                .filter(end -> hasWaitedSince(end, subject, memory))
                 .anyMatch(end -> mayOnlySeeOutage(subject, check, range, end));
     return hasWaitedSinceOutage
-        || (memory.measured() == Rating.UNKNOWN && lacksShortWindow(check))
+        || ((memory.measured() == Rating.UNKNOWN || memory.gapSince().isPresent())
+            && lacksShortWindow(check))
         || isLate(component, check, memory, range)
         || (lacksRate(check) && hasReturned(component, range, rated));
+  }
+
+  /** A gap postpones the start of a wait, but not that of its fault. */
+  private boolean hasWaitedSince(Instant end, Subject subject, CheckMemory memory) {
+    return memory.standing().values().stream().allMatch(end::isAfter)
+        || fault(subject).anyMatch(fault -> fault.since().isBefore(end));
+  }
+
+  private Stream<Fault> fault(Subject check) {
+    return before.faults().stream()
+        .filter(fault -> Subject.check(fault.component(), fault.check()).equals(check));
   }
 
   /**
@@ -77,9 +89,7 @@ record Aftermath(TrackerState before, Cluster cluster, Instant at) {
       Subject subject, CheckStatus check, Duration range, Instant end) {
     boolean hasNewStart =
         Signs.votes(check).silent() == 0
-            && before.faults().stream()
-                .filter(fault -> Subject.check(fault.component(), fault.check()).equals(subject))
-                .anyMatch(fault -> fault.since().isAfter(end.plus(LATE)));
+            && fault(subject).anyMatch(fault -> fault.since().isAfter(end.plus(LATE)));
     return !Signs.provesFault(check)
         || (range.compareTo(cluster.together()) <= 0
             && !hasNewStart
@@ -97,9 +107,7 @@ record Aftermath(TrackerState before, Cluster cluster, Instant at) {
       return true;
     }
     if (inEffect(probe) == Rating.CRITICAL) {
-      return before.faults().stream()
-          .filter(fault -> Subject.check(fault.component(), fault.check()).equals(probe))
-          .anyMatch(fault -> !fault.causes().isEmpty());
+      return fault(probe).anyMatch(fault -> !fault.causes().isEmpty());
     }
     return cluster.components().stream()
         .filter(used -> isOrWasCritical(Subject.component(used.id())))
@@ -126,10 +134,7 @@ record Aftermath(TrackerState before, Cluster cluster, Instant at) {
         && inEffect(subject) == Rating.CRITICAL
         && check.meaning() == Meaning.REQUESTS
         && memory.standing().values().stream().allMatch(since -> at.isBefore(since.plus(PAUSE)))
-        && before.faults().stream()
-            .filter(fault -> Subject.check(fault.component(), fault.check()).equals(subject))
-            .flatMap(fault -> fault.causes().stream())
-            .anyMatch(this::isStillBroken);
+        && fault(subject).flatMap(fault -> fault.causes().stream()).anyMatch(this::isStillBroken);
   }
 
   private boolean isStillBroken(Fault.Cause cause) {
@@ -269,14 +274,14 @@ record Aftermath(TrackerState before, Cluster cluster, Instant at) {
 
   private Rating inEffect(Subject subject) {
     Tracked tracked = before.subjects().get(subject);
-    return tracked == null ? Rating.HEALTHY : tracked.standing().rating();
+    return tracked == null ? Rating.HEALTHY : tracked.inEffect().rating();
   }
 
   /** Returns when a rating that was at least this bad ended, if that is recent. */
   private Optional<Instant> end(Subject subject, Rating rating, Duration within) {
     return Optional.ofNullable(before.subjects().get(subject))
-        .filter(one -> one.before().filter(was -> !rating.isWorseThan(was.rating())).isPresent())
-        .map(one -> one.standing().since())
+        .filter(one -> one.ended().filter(was -> !rating.isWorseThan(was.rating())).isPresent())
+        .map(one -> one.inEffect().since())
         .filter(end -> at.isBefore(end.plus(within)) && at.isBefore(end.plus(cluster.together())));
   }
 }

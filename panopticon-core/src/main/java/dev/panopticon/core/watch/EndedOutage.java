@@ -63,9 +63,9 @@ record EndedOutage(TrackerState before, Component component, Check part, Instant
   private boolean hasJustRecovered() {
     Tracked own = before.subjects().get(subject(part));
     return own != null
-        && own.standing().rating().isHealthy()
-        && own.before().filter(was -> was.rating() != Rating.UNKNOWN).isPresent()
-        && at.isBefore(own.standing().since().plus(Window.MEDIUM.length()));
+        && own.inEffect().rating().isHealthy()
+        && own.ended().filter(was -> was.rating() != Rating.UNKNOWN).isPresent()
+        && at.isBefore(own.inEffect().since().plus(Window.MEDIUM.length()));
   }
 
   /** Asks the rule about a voter that is otherwise rated by its last five minutes. */
@@ -117,22 +117,18 @@ record EndedOutage(TrackerState before, Component component, Check part, Instant
     if (service == null || own == null) {
       return false;
     }
-    Standing now = service.standing();
-    KnownOutages outages = new KnownOutages(before);
-    Optional<Instant> held = outages.start(subject(whole), now);
-    Instant end = held.isPresent() ? at : now.since();
+    Standing now = service.inEffect();
+    boolean isHeld = now.rating() == Rating.CRITICAL;
+    Instant end = isHeld ? at : now.since();
     return at.isBefore(end.plus(window))
-        && held.or(() -> service.before().flatMap(was -> outages.start(subject(whole), was)))
-            .filter(start -> own.standing().rating().isHealthy() || tookEffectIn(start, end, own))
+        && (isHeld ? Optional.of(now) : service.ended())
+            .filter(outage -> outage.rating() == Rating.CRITICAL)
+            .filter(outage -> isHealthyOrBeganIn(outage.since(), end, own.inEffect()))
             .isPresent();
   }
 
-  private boolean tookEffectIn(Instant start, Instant end, Tracked own) {
-    Instant since = own.standing().since();
-    return !since.isBefore(start)
-        && !since.isAfter(end)
-        && !new KnownOutages(before)
-            .hasFailureFromBefore(start.minus(part.holdTimes().worse()), subject(part));
+  private static boolean isHealthyOrBeganIn(Instant start, Instant end, Standing own) {
+    return own.rating().isHealthy() || (!own.since().isBefore(start) && !own.since().isAfter(end));
   }
 
   private boolean hasRepairedCause() {

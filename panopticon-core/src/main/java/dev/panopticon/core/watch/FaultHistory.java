@@ -227,7 +227,7 @@ final class FaultHistory {
       return new Since(at, true);
     }
     CheckMemory memory = before.checks().get(subject);
-    Standing standing = tracked.standing();
+    Standing standing = tracked.inEffect();
     if (memory == null
         ? standing.rating() == Rating.UNKNOWN
         : memory.evidence() == CheckStatus.Evidence.UNANSWERED) {

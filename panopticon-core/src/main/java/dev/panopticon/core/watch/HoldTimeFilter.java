@@ -58,14 +58,7 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
             Map.of(),
             FlappingDetector.none(),
             List.of());
-    return next(
-        Rating.HEALTHY,
-        healthy,
-        raw,
-        at,
-        /* isAftermath= */ false,
-        /* isByShare= */ false,
-        Instant.MIN);
+    return next(Rating.HEALTHY, healthy, raw, at, /* isAftermath= */ false, /* isByShare= */ false);
   }
 
   /**
@@ -74,7 +67,6 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
    * @param isAftermath whether its queries may still see an outage that has ended, or only a pause
    *     in one that has not
    * @param isByShare whether it is a probe whose share of failures counts, as in {@link Streaks}
-   * @param unknownUntil the last time at which its rating was unknown
    */
   static HoldTimeFilter next(
       Rating inEffect,
@@ -82,10 +74,10 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
       CheckStatus raw,
       Instant at,
       boolean isAftermath,
-      boolean isByShare,
-      Instant unknownUntil) {
+      boolean isByShare) {
     HoldTimes times = raw.check().holdTimes();
-    Optional<Known> standIn = raw.isAnswered() ? Optional.empty() : usable(before, raw.check(), at);
+    Optional<Known> standIn =
+        raw.isAnswered() ? Optional.empty() : standIn(before, raw.check(), at);
     Rating measured = standIn.map(Known::rating).orElse(raw.rating());
     Evidence evidence = standIn.map(Known::evidence).orElse(raw.evidence());
     Map<Rating, Instant> standing = between(inEffect, measured, Waits.resumed(before, raw), at);
@@ -104,7 +96,7 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
                     before.changes(), measured != before.measured(), at, times.flapping());
     boolean hovers =
         mayHover && inEffect == Rating.WARNING && measured.isHealthy() && changes.at().size() > 1;
-    Streaks streaks = Streaks.next(inEffect, before, raw, at, isByShare, unknownUntil);
+    Streaks streaks = Streaks.next(inEffect, before, raw, at, isByShare);
 
     Rating ofStreaks =
         raw.isAnswered() ? streaks.rating(inEffect, times.worse(), at, isByShare) : Rating.HEALTHY;
@@ -164,13 +156,14 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
         .formatted(crossings.at().get(0).plus(raw.check().hover()));
   }
 
-  private static Optional<Known> known(CheckStatus raw, Instant at) {
+  static Optional<Known> known(CheckStatus raw, Instant at) {
     return raw.isAnswered()
         ? Optional.of(new Known(raw.rating(), raw.evidence(), at, raw.check().fingerprint()))
         : Optional.empty();
   }
 
-  private static Optional<Known> usable(CheckMemory before, Check check, Instant at) {
+  /** Returns the last result, as long as it stands in for failed queries. */
+  static Optional<Known> standIn(CheckMemory before, Check check, Instant at) {
     Duration grace = check.holdTimes().unknownGrace();
     return before
         .known()
@@ -218,8 +211,7 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
     Rating farthest = inEffect;
     for (Map.Entry<Rating, Instant> entry : standing.entrySet()) {
       boolean isWorse = entry.getKey().isWorseThan(inEffect);
-      Duration hold = isWorse ? times.worse() : times.better();
-      if (hasLasted(Duration.between(entry.getValue(), at), hold)) {
+      if (hasLasted(times, inEffect, entry.getKey(), entry.getValue(), at)) {
         farthest =
             isWorse
                 ? Rating.worst(farthest, entry.getKey())
@@ -230,9 +222,31 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
   }
 
   /** Rounds begin a few milliseconds early or late, which must not cost a whole further round. */
-  private static boolean hasLasted(Duration time, Duration hold) {
+  static boolean hasLasted(
+      HoldTimes times, Rating inEffect, Rating next, Instant since, Instant at) {
+    Duration hold = holdTime(times, inEffect, next);
     Duration jitter = Collections.min(List.of(hold.dividedBy(100), MAX_JITTER));
-    return time.plus(jitter).compareTo(hold) >= 0;
+    return Duration.between(since, at).plus(jitter).compareTo(hold) >= 0;
+  }
+
+  private static Duration holdTime(HoldTimes times, Rating inEffect, Rating next) {
+    return next.isWorseThan(inEffect) ? times.worse() : times.better();
+  }
+
+  /** Returns why a measured rating has not taken effect, while it waits for its hold time. */
+  static String waiting(HoldTimes times, Rating inEffect, Rating measured, Instant since) {
+    return "%s and not yet for %s"
+        .formatted(
+            heldSince(inEffect, measured, since),
+            Durations.print(holdTime(times, inEffect, measured)));
+  }
+
+  private static String heldSince(Rating inEffect, Rating measured, Instant since) {
+    boolean isWorse = measured.isWorseThan(inEffect);
+    boolean isFarthest = isWorse ? measured.worse().isEmpty() : measured.better().isEmpty();
+    String beyond = isFarthest ? "" : isWorse ? " or worse" : " or better";
+    return "held at %s because it has been %s%s since %s"
+        .formatted(inEffect.word(), measured.word(), beyond, since);
   }
 
   private static String why(
@@ -257,26 +271,18 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
               now.word(),
               Signs.isBlackboxProbe(raw.check()) ? "again and again" : "most of the time");
     }
-    Duration hold = isWorse ? times.worse() : times.better();
-    boolean isFarthest = isWorse ? measured.worse().isEmpty() : measured.better().isEmpty();
-    String beyond = isFarthest ? "" : isWorse ? " or worse" : " or better";
     Instant since = memory.standing().getOrDefault(measured, at);
-    if (!isWorse && standIn.isEmpty() && Duration.between(since, at).compareTo(hold) >= 0) {
+    boolean isOverdue = Duration.between(since, at).compareTo(holdTime(times, now, measured)) >= 0;
+    if (!isWorse && standIn.isEmpty() && isOverdue) {
       return "held at %s because its cause has not been repaired".formatted(now.word());
     }
     String held =
-        "held at %s because it has been %s%s since %s %s"
-            .formatted(
-                now.word(),
-                measured.word(),
-                beyond,
-                since,
-                isWorse && Duration.between(since, at).compareTo(hold) >= 0
-                    ? "but "
-                        + (raw.isFading()
-                            ? "with fewer failures in the last scrape"
-                            : "its range still covers an outage that has ended")
-                    : "and not yet for " + Durations.print(hold));
+        isWorse && isOverdue
+            ? heldSince(now, measured, since)
+                + (raw.isFading()
+                    ? " but with fewer failures in the last scrape"
+                    : " but its range still covers an outage that has ended")
+            : waiting(times, now, measured, since);
     return grace.isEmpty() ? held : held + ", " + grace;
   }
 

@@ -65,9 +65,9 @@ record OutageParts(TrackerState before, ClusterStatus status) {
 
   private boolean wasJustCritical(@Nullable Tracked tracked) {
     return tracked != null
-        && (tracked.standing().rating() == Rating.CRITICAL
-            || (tracked.before().filter(last -> last.rating() == Rating.CRITICAL).isPresent()
-                && status.at().isBefore(tracked.standing().since().plus(REFILL_TIME))));
+        && (tracked.inEffect().rating() == Rating.CRITICAL
+            || (tracked.ended().filter(last -> last.rating() == Rating.CRITICAL).isPresent()
+                && status.at().isBefore(tracked.inEffect().since().plus(REFILL_TIME))));
   }
 
   /**
@@ -155,31 +155,23 @@ record OutageParts(TrackerState before, ClusterStatus status) {
     if (tracked == null || silent == null || !outage.measured().rating().isHealthy()) {
       return false;
     }
-    Standing last = tracked.standing();
+    Standing last = tracked.inEffect();
     boolean isOver = last.rating().isHealthy();
-    Standing failed = isOver ? tracked.before().orElse(last) : last;
+    Standing failed = isOver ? tracked.ended().orElse(last) : last;
     Instant end = isOver ? last.since() : status.at();
     if (!status.at().isBefore(end.plus(refillTime(part)))) {
       return false;
     }
-    boolean wasCritical = new KnownOutages(before).start(ofOutage, failed).isPresent();
+    boolean wasCritical = failed.rating() == Rating.CRITICAL;
     boolean isOfOutage =
         isOnlySilent(part)
             ? Signs.isLiveness(outage.check()) || wasCritical
             : outage.check().isUp() && wasCritical && part.check().idle().isPresent();
     boolean beganInIt =
         !isOver
-            || (part.rating() == silent.standing().rating()
-                && !silent.standing().since().isAfter(end))
-            || (wasCritical && failed.rating() == Rating.UNKNOWN && hasFailedSince(end, ofPart));
+            || (part.rating() == silent.inEffect().rating()
+                && !silent.inEffect().since().isAfter(end));
     return isOfOutage && (wasCritical || !weight(part).isWorseThan(failed.rating())) && beganInIt;
-  }
-
-  /** Unlike its rating, the fault of a check lasts through a gap. */
-  private boolean hasFailedSince(Instant time, Subject check) {
-    return before.faults().stream()
-        .filter(one -> Subject.check(one.component(), one.check()).equals(check))
-        .anyMatch(one -> !one.since().isAfter(time));
   }
 
   /**

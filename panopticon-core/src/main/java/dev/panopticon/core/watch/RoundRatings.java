@@ -58,7 +58,19 @@ final class RoundRatings implements TrackedRatings {
 
   @Override
   public Instant since(String component, String check) {
-    return tracked(component, check).map(one -> one.standing().since()).orElse(round.status().at());
+    return tracked(component, check)
+        .map(
+            one ->
+                one.inEffect().rating() == one.standing().rating()
+                    ? one.inEffect()
+                    : one.standing())
+        .map(Standing::since)
+        .orElse(round.status().at());
+  }
+
+  @Override
+  public Rating inEffect(String component, String check) {
+    return tracked(component, check).map(one -> one.inEffect().rating()).orElse(Rating.HEALTHY);
   }
 
   @Override

@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -88,12 +87,10 @@ final class SeenStatus {
     if (check.rating() != Rating.UNKNOWN || isMeasuredUnknown || fault == null) {
       return false;
     }
-    Rating beforeGap =
-        Optional.ofNullable(round.state().subjects().get(subject))
-            .flatMap(Tracked::before)
-            .map(Standing::rating)
-            .orElse(Rating.HEALTHY);
-    return fault.rating().isWorseThan(beforeGap);
+    Tracked tracked = round.state().subjects().get(subject);
+    return tracked == null
+        || tracked.measured().isEmpty()
+        || fault.rating().isWorseThan(tracked.inEffect().rating());
   }
 
   /** Returns a check without the instances that have failed since. */

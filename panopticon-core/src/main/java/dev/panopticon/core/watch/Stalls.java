@@ -138,6 +138,8 @@ final class Stalls {
         memory.failing(),
         memory.interrupted(),
         memory.streaks(),
-        memory.origins());
+        memory.origins(),
+        memory.gapSince(),
+        memory.doubtedSince());
   }
 }

@@ -58,18 +58,9 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
 
   private static final int PAUSES_TO_RECOVER = 8;
 
-  /**
-   * Returns the streaks after a measurement. A failed query counts as no failure.
-   *
-   * @param unknownUntil the last time at which the rating of the check was unknown
-   */
+  /** Returns the streaks after a measurement. */
   static Streaks next(
-      Rating inEffect,
-      CheckMemory before,
-      CheckStatus raw,
-      Instant at,
-      boolean isByShare,
-      Instant unknownUntil) {
+      Rating inEffect, CheckMemory before, CheckStatus raw, Instant at, boolean isByShare) {
     HoldTimes hold = raw.check().holdTimes();
     if (hold.worse().isZero()
         || !hold.better().isZero()
@@ -92,9 +83,6 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
       if (!streak.isEmpty()) {
         failing.addAll(before.failing());
       }
-      if (fails && isByShare && isPaused(streak)) {
-        closeGap(streak, hold.worse(), unknownUntil, at);
-      }
       if (fails == (streak.size() % 2 == 0)) {
         streak.add(at);
       }
@@ -109,25 +97,6 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
       failing.retainAll(names(raw)); // replaced instances must not pile up
     }
     return new Streaks(times, List.copyOf(failing));
-  }
-
-  /**
-   * A gap in the samples does not show that a flaky probe makes long pauses, which would delay its
-   * recovery. So a pause with a gap counts only as long as the one before.
-   */
-  private static void closeGap(
-      List<Instant> paused, Duration holdTime, Instant unknownUntil, Instant at) {
-    int last = paused.size() - 1;
-    if (paused.size() >= RETURNED_TWICE
-        && unknownUntil.isAfter(paused.get(last))
-        && lead(paused, holdTime, paused.get(last), /* isByShare= */ true).compareTo(holdTime)
-            >= 0) {
-      Duration usual = Duration.between(paused.get(last - 2), paused.get(last - 1));
-      Duration gap = Duration.between(paused.get(last).plus(usual), at);
-      if (!gap.isNegative()) {
-        paused.replaceAll(time -> time.plus(gap));
-      }
-    }
   }
 
   private static boolean failsOnlyBySilence(CheckStatus raw) {
@@ -229,7 +198,7 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
         worst = Rating.worst(worst, inEffect);
       } else if (streak.size() >= RETURNED_TWICE
           && at.isBefore(streak.get(1).plus(holdTime.multipliedBy(HOLD_TIMES_TO_RETURN)))) {
-        // A failed query has hidden the rating, but has not ended the streak.
+        // Missing samples have hidden the rating, but have not ended the streak.
         boolean wasHidden = inEffect == Rating.UNKNOWN;
         boolean isDue =
             (wasHidden || !isPaused(streak))

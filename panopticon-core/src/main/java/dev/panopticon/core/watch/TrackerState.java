@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The state that a {@link StatusTracker} keeps from one snapshot to the next. Immutable and
@@ -112,12 +113,16 @@ public record TrackerState(
    * @param told the rating that was last reported to listeners; healthy if none was reported yet.
    *     Changes that were silenced because of planned maintenance do not count
    * @param acknowledgement the note that a person is working on the problem; empty if there is none
+   * @param measured the previous and the current rating as they would be without gaps in which
+   *     queries failed, and without reasons. The list has only the current one if there was no
+   *     other, and is empty if no gap has made a difference
    */
   public record Tracked(
       Standing standing,
       Optional<Standing> before,
       Rating told,
-      Optional<Acknowledgement> acknowledgement) {
+      Optional<Acknowledgement> acknowledgement,
+      List<Standing> measured) {
 
     /** Creates the tracked state of a cluster, component or check. No argument may be null. */
     public Tracked {
@@ -125,6 +130,49 @@ public record TrackerState(
       Objects.requireNonNull(before, "before");
       Objects.requireNonNull(told, "told");
       Objects.requireNonNull(acknowledgement, "acknowledgement");
+      measured = List.copyOf(measured);
+    }
+
+    /** Creates the tracked state of a subject whose ratings no gap has changed. */
+    public Tracked(
+        Standing standing,
+        Optional<Standing> before,
+        Rating told,
+        Optional<Acknowledgement> acknowledgement) {
+      this(standing, before, told, acknowledgement, List.of());
+    }
+
+    /** Returns the rating in effect, which is not the one shown during a gap. */
+    Standing inEffect() {
+      return measured.isEmpty() ? standing : measured.get(measured.size() - 1);
+    }
+
+    /** Returns the rating that was in effect before the present one. */
+    Optional<Standing> ended() {
+      return measured.isEmpty() ? before : measured.stream().limit(measured.size() - 1).findFirst();
+    }
+
+    Tracked with(Optional<Acknowledgement> other) {
+      return new Tracked(standing, before, told, other, measured);
+    }
+
+    /** Returns a copy that continues the measured ratings of the previous round. */
+    Tracked after(Tracked last, Rating inEffect, Instant at) {
+      if (last.measured.isEmpty() && inEffect == standing.rating()) {
+        return this;
+      }
+      List<Standing> next =
+          inEffect == last.inEffect().rating()
+              ? withoutReasons(last.ended(), last.inEffect())
+              : withoutReasons(Optional.of(last.inEffect()), new Standing(inEffect, at, List.of()));
+      boolean isAsShown = next.equals(withoutReasons(before, standing));
+      return new Tracked(standing, before, told, acknowledgement, isAsShown ? List.of() : next);
+    }
+
+    private static List<Standing> withoutReasons(Optional<Standing> first, Standing second) {
+      return Stream.concat(first.stream(), Stream.of(second))
+          .map(one -> new Standing(one.rating(), one.since(), List.of()))
+          .toList();
     }
   }
 
@@ -135,13 +183,12 @@ public record TrackerState(
    * normally becomes the <em>current</em> rating only after the check's {@code for} or {@code
    * recover-for} delay. From best to worst, the ratings are healthy, warning, unknown and critical.
    *
-   * @param measured the measured rating. While queries fail, it is the rating in {@code known}, if
-   *     there is one
+   * @param measured the measured rating. While queries fail, it stays as it was
    * @param evidence whether the current rating is based on usable samples, their absence, or a
    *     failed query
    * @param known the last result for which the queries succeeded. It stands in for failed queries
-   *     until it is as old as the check's {@code unknown-grace} setting. After that it is empty, as
-   *     it is before the first success
+   *     until it is as old as the check's {@code unknown-grace} setting. It is empty before the
+   *     first success
    * @param standing for each rating that is waiting for a {@code for} or {@code recover-for} delay,
    *     the time at which the wait began. The ratings between the current and the measured one wait
    *     too. For example, a healthy check that now measures critical has entries for warning,
@@ -162,6 +209,10 @@ public record TrackerState(
    * @param streaks for a check without {@code recover-for}, the times at which each failing rating
    *     recently began and ended, in turn. They show whether the check fails most of the time
    * @param origins the targets whose samples must not be lost unnoticed
+   * @param gapSince the time since which the check has not been measured, because its queries have
+   *     failed. That time does not count for any wait or streak. It is empty if there is no gap
+   * @param doubtedSince if a gap has stopped a wait, the time since which no sample has confirmed
+   *     the current rating. The check is not shown with that rating for longer than its {@code for}
    */
   public record CheckMemory(
       Rating measured,
@@ -174,7 +225,39 @@ public record TrackerState(
       List<String> failing,
       Map<Rating, Instant> interrupted,
       Map<Rating, List<Instant>> streaks,
-      List<SampleOrigin> origins) {
+      List<SampleOrigin> origins,
+      Optional<Instant> gapSince,
+      Optional<Instant> doubtedSince) {
+
+    /** Creates the record of a check without a gap. */
+    public CheckMemory(
+        Rating measured,
+        Evidence evidence,
+        Optional<Known> known,
+        Map<Rating, Instant> standing,
+        Changes changes,
+        List<String> voters,
+        Map<String, Rating> votes,
+        List<String> failing,
+        Map<Rating, Instant> interrupted,
+        Map<Rating, List<Instant>> streaks,
+        List<SampleOrigin> origins) {
+      this(
+          measured,
+          evidence,
+          known,
+          standing,
+          changes,
+          voters,
+          votes,
+          failing,
+          interrupted,
+          streaks,
+          origins,
+          Optional.empty(),
+          Optional.empty());
+    }
+
     /** Creates the record of a check without origins. */
     public CheckMemory(
         Rating measured,
@@ -255,12 +338,16 @@ public record TrackerState(
      * @param interrupted for ratings that wait, the time since which the measured one is better
      * @param streaks the times at which each failing rating recently began and ended
      * @param origins the targets whose samples must not be lost unnoticed
+     * @param gapSince the time since which the check has not been measured
+     * @param doubtedSince the time since which no sample has confirmed the current rating
      */
     public CheckMemory {
       Objects.requireNonNull(measured, "measured");
       Objects.requireNonNull(evidence, "evidence");
       Objects.requireNonNull(known, "known");
       Objects.requireNonNull(changes, "changes");
+      Objects.requireNonNull(gapSince, "gapSince");
+      Objects.requireNonNull(doubtedSince, "doubtedSince");
       voters = List.copyOf(voters);
       votes = Collections.unmodifiableMap(new TreeMap<>(votes));
       failing = List.copyOf(failing);
@@ -279,8 +366,8 @@ public record TrackerState(
       standing = Collections.unmodifiableMap(ordered);
     }
 
-    CheckMemory withOrigins(List<SampleOrigin> others) {
-      return others.equals(origins)
+    CheckMemory with(List<SampleOrigin> others, Optional<Instant> doubt) {
+      return others.equals(origins) && doubt.equals(doubtedSince)
           ? this
           : new CheckMemory(
               measured,
@@ -293,7 +380,9 @@ public record TrackerState(
               failing,
               interrupted,
               streaks,
-              others);
+              others,
+              gapSince,
+              doubt);
     }
   }
 
@@ -439,7 +528,8 @@ public record TrackerState(
       return now;
     }
     return past.standing().rating() == now.standing().rating()
-        ? new Tracked(past.standing(), past.before(), now.told(), now.acknowledgement())
+        ? new Tracked(
+            past.standing(), past.before(), now.told(), now.acknowledgement(), past.measured())
         : new Tracked(
             now.standing(), Optional.of(past.standing()), now.told(), now.acknowledgement());
   }
@@ -570,9 +660,7 @@ public record TrackerState(
   private TrackerState with(
       Subject subject, Tracked tracked, Optional<Acknowledgement> acknowledgement) {
     Map<Subject, Tracked> changed = new LinkedHashMap<>(subjects);
-    changed.put(
-        subject,
-        new Tracked(tracked.standing(), tracked.before(), tracked.told(), acknowledgement));
+    changed.put(subject, tracked.with(acknowledgement));
     return new TrackerState(
         cluster, at, changed, checks, maintenance, faults, incidents, undelivered);
   }

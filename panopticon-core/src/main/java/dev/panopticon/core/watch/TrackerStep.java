@@ -20,6 +20,7 @@ import dev.panopticon.core.watch.TrackerState.Tracked;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,6 +43,9 @@ final class TrackerStep {
   private final Set<Subject> flapping = new HashSet<>();
   private final Set<Subject> confirmed = new HashSet<>();
 
+  /** The ratings in effect that are shown as unknown because of a gap. */
+  private final Map<Subject, Rating> hidden = new HashMap<>();
+
   TrackerStep(TrackerState before, Cluster cluster, Instant at) {
     this.before = before;
     this.cluster = cluster;
@@ -60,6 +64,7 @@ final class TrackerStep {
     do {
       remarks.subList(remarksBefore, remarks.size()).clear();
       flapping.clear();
+      hidden.clear();
       status =
           withFaults(
               nodes.isEmpty()
@@ -97,6 +102,7 @@ final class TrackerStep {
 
   private Round round(ClusterStatus status, List<Maintenance> windows) {
     MaintenanceFilter silence = MaintenanceFilter.of(status, windows, checks, this::wasSilenced);
+    addHiddenComponents(status);
     for (ComponentStatus component : status.components()) {
       String id = component.component().id();
       for (CheckStatus check : component.checks()) {
@@ -116,6 +122,23 @@ final class TrackerStep {
     TrackerState next =
         new TrackerState(cluster.id(), Optional.of(at), subjects, checks, open, faults);
     return new Round(status, next, transitions, remarks);
+  }
+
+  private void addHiddenComponents(ClusterStatus status) {
+    if (hidden.isEmpty()) {
+      return;
+    }
+    ClusterStatus inEffect =
+        status.withChecks(
+            (component, check) -> {
+              Rating rating = hidden.get(Subject.check(component.id(), check.check().id()));
+              return rating == null
+                  ? check
+                  : check.held(rating, CheckStatus.Evidence.PROVED, "before a gap");
+            });
+    inEffect
+        .components()
+        .forEach(one -> hidden.put(Subject.component(one.component().id()), one.rating()));
   }
 
   /**
@@ -138,10 +161,7 @@ final class TrackerStep {
           subjects.computeIfPresent(
               subject,
               (same, was) ->
-                  new Tracked(
-                      was.standing(),
-                      was.before(),
-                      was.told(),
+                  was.with(
                       was.acknowledgement().filter(given -> !fault.since().isAfter(given.at()))));
         }
       }
@@ -155,7 +175,7 @@ final class TrackerStep {
   }
 
   private static Rating rating(@Nullable Tracked tracked) {
-    return tracked == null ? Rating.HEALTHY : tracked.standing().rating();
+    return tracked == null ? Rating.HEALTHY : tracked.inEffect().rating();
   }
 
   private static String reason(ComponentStatus component, CheckStatus check) {
@@ -282,30 +302,22 @@ final class TrackerStep {
             .after(origins(memory, raw.check()), rating(tracked));
     CheckStatus measured = seen.status();
     HoldTimeFilter holding;
-    if (memory != null && tracked != null) {
-      boolean isOld = outage.failsByStrays(measured);
-      Rating inEffect =
-          confirmed.contains(subject) && !isOld ? measured.rating() : tracked.standing().rating();
-      Aftermath aftermath = new Aftermath(before, cluster, at);
-      boolean isByShare =
-          !memory.streaks().isEmpty()
-              && Signs.isBlackboxProbe(raw.check())
-              && !aftermath.hasOutageOnTheWay(component, subject);
+    if (memory == null || tracked == null) {
       holding =
-          HoldTimeFilter.next(
-              inEffect,
-              memory,
-              measured,
-              at,
-              aftermath.holds(component, measured, memory, checks) || isOld,
-              isByShare,
-              unknownUntil(tracked));
-    } else if (isNew(component) && !confirmed.contains(subject)) {
-      holding = HoldTimeFilter.fromHealthy(raw, at);
+          isNew(component) && !confirmed.contains(subject)
+              ? HoldTimeFilter.fromHealthy(raw, at)
+              : HoldTimeFilter.first(raw, at);
+    } else if (Gaps.hides(measured, memory, at)) {
+      holding = Gaps.during(measured, memory, tracked, at);
+      hidden.put(subject, rating(tracked));
     } else {
-      holding = HoldTimeFilter.first(raw, at);
+      holding = next(component, measured, memory, rating(tracked), outage);
+      if (memory.doubtedSince().isPresent()) {
+        hidden.put(subject, holding.status().rating());
+        holding = Gaps.after(holding, tracked.standing().rating(), memory.doubtedSince().get(), at);
+      }
     }
-    checks.put(subject, holding.memory().withOrigins(seen.origins()));
+    checks.put(subject, holding.memory().with(seen.origins(), holding.memory().doubtedSince()));
     boolean isFlapping = holding.memory().changes().flapping();
     if (isFlapping) {
       flapping.add(subject);
@@ -319,13 +331,26 @@ final class TrackerStep {
     return holding.status();
   }
 
-  private Instant unknownUntil(Tracked tracked) {
-    if (tracked.standing().rating() == Rating.UNKNOWN) {
-      return at;
-    }
-    return tracked.before().filter(was -> was.rating() == Rating.UNKNOWN).isPresent()
-        ? tracked.standing().since()
-        : Instant.MIN;
+  private HoldTimeFilter next(
+      Component component,
+      CheckStatus measured,
+      CheckMemory memory,
+      Rating inEffect,
+      EndedOutage outage) {
+    Subject subject = Subject.check(component.id(), measured.check().id());
+    boolean isOld = outage.failsByStrays(measured);
+    Aftermath aftermath = new Aftermath(before, cluster, at);
+    boolean isByShare =
+        !memory.streaks().isEmpty()
+            && Signs.isBlackboxProbe(measured.check())
+            && !aftermath.hasOutageOnTheWay(component, subject);
+    return HoldTimeFilter.next(
+        confirmed.contains(subject) && !isOld ? measured.rating() : inEffect,
+        Gaps.resumed(memory, at),
+        measured,
+        at,
+        aftermath.holds(component, measured, memory, checks) || isOld,
+        isByShare);
   }
 
   /** The origins of other queries or limits say nothing about the present ones. */
@@ -382,6 +407,10 @@ final class TrackerStep {
       addTransition(subject, tracked.before(), standing, Optional.empty());
     } else {
       subjects.put(subject, tracked);
+    }
+    if (tracked != null) {
+      subjects.computeIfPresent(
+          subject, (same, now) -> now.after(tracked, hidden.getOrDefault(subject, rating), at));
     }
   }
 

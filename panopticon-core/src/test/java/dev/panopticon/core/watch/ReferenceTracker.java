@@ -40,14 +40,22 @@ final class ReferenceTracker {
     return next;
   }
 
-  /** Returns the best rating that was measured as long ago as bad news may be held, or later. */
-  Rating bestWithinHoldTime() {
-    Instant from = last(at).minus(times.worse());
-    Rating best = last(measured);
-    for (int i = measured.size() - 1; i > 0 && at.get(i).isAfter(from); i--) {
-      best = Rating.best(best, measured.get(i - 1));
-    }
-    return best;
+  /** Returns whether a failed query at this time would find an earlier answer that is too old. */
+  boolean hasOutdatedAnswer(Instant now) {
+    return lastAnswered() >= 0 && age(lastAnswered(), now).compareTo(times.unknownGrace()) >= 0;
+  }
+
+  Rating lastMeasured() {
+    return last(measured);
+  }
+
+  /** Returns for how long a rating has waited to take effect; zero if it does not wait. */
+  Duration waited(Rating rating, Instant now) {
+    int start =
+        rating.isWorseThan(last(inEffect))
+            ? startOfFault(rating)
+            : rating == last(inEffect) ? -1 : startOfRecovery(rating);
+    return start < 0 ? Duration.ZERO : age(start, now);
   }
 
   private Rating measure(Instant now, String answer) {
@@ -125,6 +133,11 @@ final class ReferenceTracker {
    * break of {@code recover-for} makes it begin again.
    */
   private boolean hasRecurred(Rating rating, Instant now) {
+    return !rating.isWorseThan(last(measured))
+        && age(startOfFault(rating), now).compareTo(times.worse()) >= 0;
+  }
+
+  private int startOfFault(Rating rating) {
     int start = -1;
     int pause = -1;
     for (int i = 0; i < measured.size(); i++) {
@@ -136,16 +149,21 @@ final class ReferenceTracker {
         start = age(pause, at.get(i)).compareTo(times.better()) >= 0 ? -1 : start;
       }
     }
-    return pause < 0 && age(start, now).compareTo(times.worse()) >= 0;
+    return start;
   }
 
   /** Returns whether this rating or a better one was measured without a break for long enough. */
   private boolean hasRecovered(Rating rating, Instant now) {
+    int first = startOfRecovery(rating);
+    return first >= 0 && age(first, now).compareTo(times.better()) >= 0;
+  }
+
+  private int startOfRecovery(Rating rating) {
     int first = measured.size();
     while (first > 0 && !measured.get(first - 1).isWorseThan(rating)) {
       first--;
     }
-    return first < measured.size() && age(first, now).compareTo(times.better()) >= 0;
+    return first < measured.size() ? first : -1;
   }
 
   private Duration age(int i, Instant now) {

@@ -21,14 +21,14 @@ class TrackerPropertiesTest {
 
   /** What the reference says is in effect, by subject as text. */
   private static final class Reference {
-    private final Map<Subject, ReferenceTracker> checks = new LinkedHashMap<>();
+    private final Map<Subject, ReferenceGaps> checks = new LinkedHashMap<>();
     private final Map<String, Rating> ratings = new LinkedHashMap<>();
     private final Map<String, Instant> since = new LinkedHashMap<>();
 
     Reference(RandomScript script) {
       script.times.forEach(
           (check, times) ->
-              checks.put(check, new ReferenceTracker(times, RandomScript.isOfRequests(check))));
+              checks.put(check, new ReferenceGaps(times, RandomScript.isOfRequests(check))));
     }
 
     /** Returns the transitions as text. */

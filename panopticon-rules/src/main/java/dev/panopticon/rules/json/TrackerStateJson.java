@@ -87,6 +87,9 @@ public final class TrackerStateJson {
     tracked.before().ifPresent(before -> standing("before", before));
     rating("told", tracked.told());
     tracked.acknowledgement().ifPresent(this::acknowledgement);
+    if (!tracked.measured().isEmpty()) {
+      JsonText.list(json, "measured", tracked.measured(), this::standing);
+    }
     CheckMemory memory = state.checks().get(subject);
     if (memory != null) {
       check(memory);
@@ -95,7 +98,12 @@ public final class TrackerStateJson {
   }
 
   private void standing(String name, Standing standing) {
-    json.writeObjectPropertyStart(name);
+    json.writeName(name);
+    standing(standing);
+  }
+
+  private void standing(Standing standing) {
+    json.writeStartObject();
     rating("rating", standing.rating());
     instant("since", standing.since());
     texts("reasons", standing.reasons());
@@ -153,6 +161,8 @@ public final class TrackerStateJson {
       memory.interrupted().forEach((rating, since) -> instant(rating.word(), since));
       json.writeEndObject();
     }
+    memory.gapSince().ifPresent(since -> instant("gapSince", since));
+    memory.doubtedSince().ifPresent(since -> instant("doubtedSince", since));
     if (!memory.origins().isEmpty()) {
       json.writeArrayPropertyStart("origins");
       memory.origins().forEach(this::origin);

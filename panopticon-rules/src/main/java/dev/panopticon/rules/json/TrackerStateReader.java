@@ -71,7 +71,7 @@ final class TrackerStateReader {
   }
 
   private void subject(JsonValue json) {
-    json.withKeys("subject", "now", "before", "told", "acknowledgement", "check");
+    json.withKeys("subject", "now", "before", "told", "acknowledgement", "measured", "check");
     JsonValue name = json.get("subject");
     Subject subject = name.make(() -> Subject.parse(name.text()));
     Tracked tracked =
@@ -79,13 +79,17 @@ final class TrackerStateReader {
             standing(json.get("now")),
             json.find("before").map(this::standing),
             json.get("told").rating(),
-            json.find("acknowledgement").map(this::acknowledgement));
+            json.find("acknowledgement").map(this::acknowledgement),
+            json.find("measured").stream()
+                .flatMap(all -> all.items().stream())
+                .map(this::standing)
+                .toList());
     name.make(() -> once(subjects, subject, tracked));
     if (subject.isCheck()) {
       // A status that was rated elsewhere leaves no memory of hold times.
       json.find("check").ifPresent(memory -> checks.put(subject, check(memory)));
     } else {
-      json.withKeys("subject", "now", "before", "told", "acknowledgement");
+      json.withKeys("subject", "now", "before", "told", "acknowledgement", "measured");
     }
   }
 
@@ -125,7 +129,9 @@ final class TrackerStateReader {
         "failing",
         "interrupted",
         "streaks",
-        "origins");
+        "origins",
+        "gapSince",
+        "doubtedSince");
     return new CheckMemory(
         json.get("measured").rating(),
         json.get("evidence").word(Evidence.class),
@@ -140,7 +146,9 @@ final class TrackerStateReader {
         json.find("origins").stream()
             .flatMap(all -> all.items().stream())
             .map(TrackerStateReader::origin)
-            .toList());
+            .toList(),
+        json.find("gapSince").map(since -> since.instantUntil(at)),
+        json.find("doubtedSince").map(since -> since.instantUntil(at)));
   }
 
   private static SampleOrigin origin(JsonValue json) {

@@ -87,9 +87,6 @@ final class Failures {
       // If its nodes are back, the check fails for another reason, which is a new failure.
       return blame.areNodesBack(failure.place) ? State.OVER : State.FAILING;
     }
-    if (isMeasuredAfterGap(failure, reading)) {
-      return State.HELD;
-    }
     // A repaired warning ends in a gap. A page goes on waiting, because its symptoms may last.
     boolean onlyWaitsForSymptoms = failure.state == State.PASSING && reading.inEffect().isHealthy();
     if (reading.isHidden() && onlyWaitsForSymptoms && !failure.isCritical()) {
@@ -105,15 +102,6 @@ final class Failures {
     return isInEffect || blame.hasLastingSymptoms(failure) || mayOnlyPause(failure)
         ? State.PASSING
         : State.OVER;
-  }
-
-  /** Returns whether samples show a paged outage again, while its check is still unknown. */
-  private boolean isMeasuredAfterGap(TrackedFailure failure, Reading reading) {
-    return failure.isCritical()
-        && failure.isAnnounced()
-        && reading.inEffect() == Rating.UNKNOWN
-        && reading.measured() == Rating.CRITICAL
-        && !round.isSourceEmpty();
   }
 
   /**

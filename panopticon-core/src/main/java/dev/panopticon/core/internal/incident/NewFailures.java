@@ -134,6 +134,7 @@ record NewFailures(
                 .filter(check -> Signs.isOwn(check) && !check.isPartOfOutage())
                 .isPresent();
     if (isOwn
+        && !rating.isHealthy()
         && !(rating == Rating.UNKNOWN && round.isSourceEmpty() && !place.check().isEmpty())
         && byCheck.at(place).stream()
             .noneMatch(

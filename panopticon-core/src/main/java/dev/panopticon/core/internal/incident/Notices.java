@@ -28,9 +28,7 @@ record Notices(
     if (round.isMuted(failure)) {
       return Notice.MUTED;
     }
-    if (!round.mayPage(failure)
-        || round.isWithin(delay(failure), failure.since)
-        || precedesOutage(failure)) {
+    if (!round.mayPage(failure) || round.isWithin(delay(failure), failure.since)) {
       return Notice.WAITING;
     }
     if (NodeOwners.isOfOwner(failure.place)) {
@@ -42,18 +40,6 @@ record Notices(
     return isRestart(failure) || (!round.options.withAffected() && isCovered(failure))
         ? Notice.COVERED
         : Notice.ANNOUNCED;
-  }
-
-  /**
-   * A warning can take effect during a gap, while an outage must pass its hold time afterwards. The
-   * warning then waits for it, instead of notifying just before the page.
-   */
-  private boolean precedesOutage(TrackedFailure failure) {
-    return failure.severity == Rating.WARNING
-        && round.isWithin(Times.SOURCE_GRACE, failure.changedAt)
-        && round.status.component(failure.component()).stream()
-            .flatMap(component -> component.checks().stream())
-            .anyMatch(one -> one.rating() == Rating.UNKNOWN && one.freshFault() == Rating.CRITICAL);
   }
 
   /** The checks that fail soon after a page are a part of its alert anyway. */

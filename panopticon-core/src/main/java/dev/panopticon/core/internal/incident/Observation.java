@@ -129,7 +129,7 @@ final class Observation {
     }
     return place.check().isEmpty()
         ? status.component(place.component()).map(this::readComponent)
-        : check(place).map(check -> readCheck(check, place.target()));
+        : check(place).map(check -> readCheck(check, place));
   }
 
   private Reading readSource() {
@@ -152,27 +152,30 @@ final class Observation {
     return new Reading(rating, now, isHidden ? Rating.HEALTHY : confirmed(rating, now), isHidden);
   }
 
-  private Reading readCheck(CheckStatus check, String target) {
+  private Reading readCheck(CheckStatus check, Place place) {
+    String target = place.target();
     CheckStatus now = check.measured();
     Rating rating = check.rating();
+    Rating inEffect = ratings.inEffect(place.component(), place.check());
     boolean isOfSource =
         !Signs.isOwn(check)
             || (rating == Rating.UNKNOWN && (isSourceEmpty || now.rating() != rating));
-    Rating fresh = isOfSource ? Rating.HEALTHY : confirmed(rating, check.freshFault());
+    Rating fresh =
+        isOfSource ? Rating.HEALTHY : confirmed(Rating.best(rating, inEffect), check.freshFault());
     // A blind check is unknown because other samples show that the component works.
     boolean isHidden =
         isSourceEmpty
-            || !check.isAnswered()
             || !now.isAnswered()
-            || (rating == Rating.UNKNOWN && !now.isBlind())
+            || ((inEffect == Rating.UNKNOWN || (rating == Rating.UNKNOWN && now.rating() == rating))
+                && !now.isBlind())
             || hasStallWithoutPast(now, target);
     if (target.isEmpty()) {
-      return new Reading(rating, now.rating(), fresh, isHidden);
+      return new Reading(inEffect, now.rating(), fresh, isHidden);
     }
     Rating ofMissing = Nodes.unnamed(check) > 0 ? Rating.UNKNOWN : Rating.HEALTHY;
     Rating own = voter(check, target).map(VoterStatus::rating).orElse(ofMissing);
     return new Reading(
-        rating,
+        inEffect,
         Rating.best(own, now.rating()),
         confirmed(fresh, own),
         isHidden || own == Rating.UNKNOWN);

@@ -17,7 +17,10 @@ public interface TrackedRatings {
   /** Returns the rating that may be reported, which is better than the true one in maintenance. */
   Rating reported(String component, String check);
 
-  /** Returns when the current rating took effect. */
+  /** Returns the rating after hold times, even if a gap makes the status show unknown. */
+  Rating inEffect(String component, String check);
+
+  /** Returns when the current rating took effect. A gap does not interrupt it. */
   Instant since(String component, String check);
 
   /** Returns the faults that the assignee of an incident has acknowledged. */

@@ -102,19 +102,10 @@ record Worsening(Observation round, Acknowledgements acknowledgements) {
     boolean wasAcknowledged =
         round.ratings.since(failure.component(), failure.place.check()).equals(round.at)
             && isAcknowledgedSince(pagedAt, failure)
-            && !isAcknowledgedSince(visibleSince(failure), failure);
+            && !isAcknowledgedSince(failure.returnedAt, failure);
     return !acknowledgements.expects(failure, Objects.requireNonNull(failure.incident))
         && ((failure.returns == 1 && wasLong)
             || (failure.returns > 0 && failure.returns <= FLAPPING_RETURNS && wasAcknowledged));
-  }
-
-  /** A gap postpones the recorded return of a failure, but not the start of its fault. */
-  private Instant visibleSince(TrackedFailure failure) {
-    return round
-        .fault(failure.place)
-        .map(fault -> fault.since().plus(round.holdTime(failure.place)))
-        .filter(failure.returnedAt::isAfter)
-        .orElse(failure.returnedAt);
   }
 
   /**

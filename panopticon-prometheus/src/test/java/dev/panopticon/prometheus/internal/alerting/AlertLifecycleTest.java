@@ -76,7 +76,7 @@ class AlertLifecycleTest {
           short gap              | leader; gap; -gap; -leader            | db critical; db critical; db critical; none
           long gap               | disk@n1; gap . .; -gap                | db warning; source unknown, db warning; db warning
           recovery during a gap  | leader; gap -leader; -gap             | db critical; db critical; none
-          gap with hold times    | hold disk@n1 . . .; gap . . . . .; -gap; . . . | db warning; source unknown, db warning; source unknown, db warning; db warning
+          gap with hold times    | hold disk@n1 . . .; gap . . . . .; -gap; . . . | db warning; source unknown, db warning; db warning; db warning
           all samples vanish     | leader; empty . .; -empty             | db critical; source unknown, db critical, web critical; db critical
           back without its data  | disk@n1; gap; -gap empty .; -empty    | db warning; db warning; source unknown, db warning; db warning
           its data stays away    | gap; -gap empty .; .                  | none; source unknown; source unknown, db critical, web critical

@@ -88,7 +88,9 @@ final class TrackerStateRepository {
                 now.failing(),
                 now.interrupted(),
                 now.streaks(),
-                now.origins()));
+                now.origins(),
+                now.gapSince(),
+                now.doubtedSince()));
   }
 
   /** Returns the saved state; empty if there is none. */

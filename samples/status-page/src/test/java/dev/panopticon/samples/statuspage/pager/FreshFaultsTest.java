@@ -115,7 +115,7 @@ class FreshFaultsTest {
       a new warning during a recovery  | requests=00 90 take-web 30 requests=11 routes=00 400          | web critical, web warning
       that recovery does not last      | requests=00 90 take-web 30 requests=11 routes=00 60 requests=00 90 | web critical, web critical
       a gap hides a repair             | up=00 traffic=00 300 up=? traffic=? 60 up=11 traffic=00 90 traffic=11 300 | mail critical, source unknown
-      a gap comes just before a repair | up=00 traffic=00 300 up=? traffic=? 60 up=00 traffic=00 15 up=11 90 traffic=11 300 | mail critical, source unknown
+      a gap comes just before a repair | up=00 traffic=00 300 up=? traffic=? 60 up=00 traffic=00 15 up=11 90 traffic=11 300 | mail critical
       traffic stays away after both    | up=00 traffic=00 300 up=? traffic=? 60 up=11 traffic=00 210   | mail critical, source unknown, mail critical
       it is lost in a later gap        | up=00 300 up=11 120 up=? traffic=? 120 up=11 traffic=00 105   | mail critical, source unknown, mail critical
       silence without an outage        | rejected=-- 90                                                | store unknown
