@@ -76,26 +76,28 @@ public record Failure(
     FAILING,
     /** The check keeps its rating without new samples, as it does while no requests arrive. */
     HELD,
-    /** The samples pass, but not yet for long enough, or its symptoms go on. */
+    /** The samples have passed, but not yet for long enough, or the rest of its outage goes on. */
     PASSING,
     /** Its query fails, its samples are missing, or maintenance hides it. */
     UNSEEN,
     /** Its check is no longer in the rules, and may still be failing. */
     REMOVED,
-    /** It has ended. */
+    /** It has ended. This is final: if its check fails again, that is a new failure. */
     OVER
   }
 
   /**
    * The course of a failure so far.
    *
-   * @param changedAt when it got its state
+   * @param changedAt when it got its state. For one that is over, it is when its check recovered
    * @param returnedAt when it took effect, or last returned after passing
    * @param returns how often it has returned
    * @param longestPause the longest time for which it has passed in between
    * @param percent the share of requests or instances that failed when it paged, from 0 to 100
    * @param improvedAt when that share last became much smaller; the epoch if it never has
    * @param wasMuted whether it was in maintenance when samples last showed it
+   * @param passed for how long it was measured to pass before {@code changedAt}, since it last
+   *     failed. A gap does not add to this time
    */
   public record Course(
       Instant changedAt,
@@ -104,7 +106,29 @@ public record Failure(
       Duration longestPause,
       int percent,
       Instant improvedAt,
-      boolean wasMuted) {}
+      boolean wasMuted,
+      Duration passed) {
+
+    /** Creates the course of a failure that had not begun to pass before it got its state. */
+    public Course(
+        Instant changedAt,
+        Instant returnedAt,
+        int returns,
+        Duration longestPause,
+        int percent,
+        Instant improvedAt,
+        boolean wasMuted) {
+      this(
+          changedAt,
+          returnedAt,
+          returns,
+          longestPause,
+          percent,
+          improvedAt,
+          wasMuted,
+          Duration.ZERO);
+    }
+  }
 
   /**
    * The outages of one place that have ended. Each critical failure inherits them from the last.

@@ -37,7 +37,7 @@ class StreaksTest {
     "an outage ends at once,   .cccccc..,                  .....cc..",
     "rare after an outage,     .cccccccccccccc......c....c., .....cccccccccc.............",
     "a value near its limit,   .www.www.www.www,           ................",
-    "every fourth round fails, .ccc?ccc?ccc?ccc,           ......ccucccuccc"
+    "every fourth round fails, .ccc?ccc?ccc?ccc,           .....uccucccuccc"
   })
   void ratingInEffect(String name, String measured, String expected) {
     Cluster cluster =

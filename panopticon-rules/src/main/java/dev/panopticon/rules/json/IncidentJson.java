@@ -83,6 +83,9 @@ final class IncidentJson {
     json.writeNumberProperty("percent", course.percent());
     json.writeStringProperty("improvedAt", course.improvedAt().toString());
     json.writeBooleanProperty("muted", course.wasMuted());
+    if (!course.passed().isZero()) {
+      json.writeStringProperty("passed", course.passed().toString());
+    }
     json.writeEndObject();
     if (!failure.history().equals(Failure.History.NONE)) {
       write(json, failure.history());
@@ -166,7 +169,14 @@ final class IncidentJson {
 
   private static Failure.Course course(JsonValue json) {
     json.withKeys(
-        "changedAt", "returnedAt", "returns", "longestPause", "percent", "improvedAt", "muted");
+        "changedAt",
+        "returnedAt",
+        "returns",
+        "longestPause",
+        "percent",
+        "improvedAt",
+        "muted",
+        "passed");
     JsonValue pause = json.get("longestPause");
     String text = pause.text();
     return new Failure.Course(
@@ -176,7 +186,10 @@ final class IncidentJson {
         pause.make(() -> duration(text)),
         json.get("percent").count(),
         json.get("improvedAt").instant(),
-        json.get("muted").isTrue());
+        json.get("muted").isTrue(),
+        json.find("passed")
+            .map(time -> time.make(() -> duration(time.text())))
+            .orElse(Duration.ZERO));
   }
 
   private static Duration duration(String text) {

@@ -92,7 +92,7 @@ final class Alerts {
     for (Alert alert : List.copyOf(incident.alerts.values())) {
       Grouping old = alert.group();
       List<TrackedFailure> own =
-          incident.announced(alert.component()).stream().filter(TrackedFailure::lasts).toList();
+          incident.announced(alert.component()).stream().filter(round::shows).toList();
       List<String> lost =
           own.stream().flatMap(one -> one.place.nodes().stream()).distinct().sorted().toList();
       if (!old.nodes().isEmpty()

@@ -13,12 +13,14 @@ import dev.panopticon.core.incident.Failure.Place;
 import dev.panopticon.core.insight.LostNode;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -76,6 +78,18 @@ final class Blame {
   /** Returns the id of the cause that an incident for this failure has. */
   String causeId(Place place) {
     return place.nodes().isEmpty() ? origins(place).get(0) : Cause.NODES;
+  }
+
+  /** A symptom that returns for another reason does not continue its old incident. */
+  boolean hasSameCause(Place place, TrackedFailure earlier) {
+    TrackedIncident incident = Objects.requireNonNull(earlier.incident);
+    return incident.cause.equals(causeId(place))
+        || incident.failures.stream().anyMatch(one -> roots(place).contains(one.component()));
+  }
+
+  /** Returns the pause from which a failure at a place has not returned, but is a new one. */
+  Duration longestPause(Place place) {
+    return isSymptom(place) ? Times.LINGER : Times.MAX_PAUSE;
   }
 
   /** Returns the cause that a root cause is, or is part of, unless that is a lost node. */

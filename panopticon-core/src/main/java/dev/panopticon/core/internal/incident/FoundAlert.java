@@ -3,7 +3,6 @@ package dev.panopticon.core.internal.incident;
 import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.incident.Failure.Notice;
 import dev.panopticon.core.incident.Failure.Place;
-import dev.panopticon.core.incident.Failure.State;
 import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.incident.Incident.Alert;
 import dev.panopticon.core.incident.Incident.Grouping;
@@ -85,7 +84,7 @@ public record FoundAlert(
     Alert known = home.alerts.get(alert.component());
     boolean isKnown = known != null;
     // If the incidents have this very alert, they began any other of its component as news.
-    boolean isOwn = known != null && !isReplaceable.test(known);
+    boolean isOwn = known == null ? hasJustEnded(home) : !isReplaceable.test(known);
     for (TrackedIncident incident : all) {
       boolean isReplaced =
           incident.equals(home) || (!isOwn && hasReplaceable(incident, isReplaceable));
@@ -100,12 +99,13 @@ public record FoundAlert(
         incident.alerts.remove(alert.component());
       }
     }
-    if (!isKnown) {
-      resumeReturnedFailures(home, at);
-    }
-    addUnseenFailures(home, at);
+    addUnseenFailures(home, isKnown, at);
     replaceAlert(home, isReplaceable);
     return all.stream().map(TrackedIncident::toIncident).toList();
+  }
+
+  private boolean hasJustEnded(TrackedIncident home) {
+    return home.ended.stream().anyMatch(one -> one.component().equals(alert.component()));
   }
 
   private boolean hasReplaceable(TrackedIncident incident, Predicate<Alert> isReplaceable) {
@@ -161,21 +161,16 @@ public record FoundAlert(
   }
 
   /** An end that was seen here is outdated if the sender has measured the fault well after it. */
-  private void resumeReturnedFailures(TrackedIncident home, Instant at) {
-    for (TrackedFailure failure : home.announced(alert.component())) {
-      if (!failure.lasts() && reports(failure.place) && isMeasuredAfter(failure)) {
-        failure.state = State.UNSEEN;
-        failure.changedAt = at;
-      }
-    }
-  }
-
-  private void addUnseenFailures(TrackedIncident home, Instant at) {
-    List<TrackedFailure> known = home.announced(alert.component());
-    boolean hasJustEnded =
-        home.ended.stream().anyMatch(one -> one.component().equals(alert.component()));
+  private void addUnseenFailures(TrackedIncident home, boolean isKnown, Instant at) {
+    List<TrackedFailure> known =
+        home.announced(alert.component()).stream()
+            .filter(one -> isKnown || one.lasts() || !isMeasuredAfter(one))
+            .toList();
     Map<String, Rating> named =
-        checks.isEmpty() && known.isEmpty() && !hasJustEnded && alert.group().nodes().isEmpty()
+        checks.isEmpty()
+                && known.isEmpty()
+                && !hasJustEnded(home)
+                && alert.group().nodes().isEmpty()
             ? Map.of("", alert.severity())
             : checks;
     named.forEach(
@@ -195,12 +190,7 @@ public record FoundAlert(
                         one.severity == severity
                             && one.place.check().equals(check)
                             && (target.isEmpty() || one.isAt(place)))) {
-              TrackedFailure failure = TrackedFailure.open(place, severity, alert.since(), at);
-              failure.notice = Notice.ANNOUNCED;
-              failure.state = State.UNSEEN;
-
-              failure.returnedAt = failure.since;
-              failure.moveTo(home);
+              TrackedFailure.found(place, severity, alert.since(), at).moveTo(home);
             }
           }
         });

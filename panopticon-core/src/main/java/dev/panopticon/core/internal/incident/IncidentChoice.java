@@ -69,14 +69,14 @@ record IncidentChoice(Observation round, Blame blame, List<TrackedIncident> inci
   }
 
   /** A new warning must not keep open an alert about nodes whose failures have all ended. */
-  private static boolean wouldNameReturnedNodes(TrackedFailure failure, TrackedIncident incident) {
+  private boolean wouldNameReturnedNodes(TrackedFailure failure, TrackedIncident incident) {
     Alert alert = incident.alerts.get(failure.component());
     return alert != null
         && !alert.group().nodes().isEmpty()
         && failure.severity == Rating.WARNING
         && failure.place.nodes().isEmpty()
         && incident.announced(failure.component()).stream()
-            .noneMatch(one -> one.lasts() && !one.equals(failure));
+            .noneMatch(one -> round.shows(one) && !one.equals(failure));
   }
 
   /** Symptoms often show before their cause, which then takes over their incident. */
@@ -93,7 +93,7 @@ record IncidentChoice(Observation round, Blame blame, List<TrackedIncident> inci
                         && incident.failures.stream()
                             .allMatch(
                                 one ->
-                                    one.lasts()
+                                    round.shows(one)
                                         && round.read(one.place).isPresent()
                                         && !Collections.disjoint(blame.origins(one.place), peers)))
             .max(Comparator.comparing(TrackedIncident::severity));

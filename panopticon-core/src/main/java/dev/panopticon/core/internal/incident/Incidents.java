@@ -82,7 +82,12 @@ public final class Incidents {
 
   /** Returns whether a failure keeps returning. */
   public static boolean isFlapping(Failure failure) {
-    return failure.course().returns() >= Worsening.FLAPPING_RETURNS;
+    return failure.lasts() && failure.course().returns() >= Recurrence.FLAPPING_RETURNS;
+  }
+
+  /** Returns whether a failure lasts, but passed when it was last measured. */
+  public static boolean hasPaused(Failure failure) {
+    return failure.state() == Failure.State.PASSING || !failure.course().passed().isZero();
   }
 
   private List<Incident> run() {
@@ -100,7 +105,7 @@ public final class Incidents {
     new Storms(round, incidents).group(alerts.raised());
     failing.forEach(this::pageIfMuchWorse);
     for (TrackedIncident incident : incidents) {
-      new Recovery(round, blame, acknowledgements, incident).lowerAlerts();
+      new AlertEnds(round, incident).lowerAlerts();
       alerts.followNodes(incident);
       new Muting(round, alerts, acknowledgements, incident).pageIfEnded();
       incident.summary = new Summaries(round, blame).of(incident);
@@ -112,14 +117,11 @@ public final class Incidents {
         .toList();
   }
 
-  /** Removes the failures that no alert waits for any more, but keeps those with a history. */
+  /** Removes the failures that ended some time ago, but keeps those with a history. */
   private void setAsideEnded(TrackedIncident incident) {
     for (TrackedFailure failure : List.copyOf(incident.failures)) {
-      boolean lingers =
-          failure.isAnnounced()
-              && (round.isWithin(Times.LINGER, failure.changedAt)
-                  || acknowledgements.expects(failure, incident));
-      if (!failure.lasts() && !lingers) {
+      if (!failure.lasts()
+          && !(failure.isAnnounced() && round.isWithin(Times.LINGER, failure.changedAt))) {
         incident.failures.remove(failure);
         if (!Recurrence.inherited(failure, round.at).equals(History.NONE)) {
           incident.past.add(failure);

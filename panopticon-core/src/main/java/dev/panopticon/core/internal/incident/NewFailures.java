@@ -10,6 +10,7 @@ import dev.panopticon.core.incident.Failure.Place;
 import dev.panopticon.core.incident.Failure.State;
 import dev.panopticon.core.internal.incident.Observation.Reading;
 import dev.panopticon.core.rating.Rating;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Opens a failure when new samples show it, or takes up an ended one that has come back. */
+/** Opens a failure when new samples show it. A new one remembers the earlier ones of its place. */
 record NewFailures(
     Observation round,
     Blame blame,
@@ -54,7 +55,7 @@ record NewFailures(
     boolean isFurtherNode = !newlyLost.isEmpty() && reading.measured() == severity;
     for (TrackedFailure known : lasting) {
       boolean includesIt =
-          (known.severity.isWorseThan(severity) && known.isAnnounced())
+          (known.severity.isWorseThan(severity) && known.isAnnounced() && round.shows(known))
               || (known.severity == severity && known.isAt(place));
       if (includesIt && (known.place.nodes().isEmpty() || !isFurtherNode)) {
         if (!known.isAnnounced() && known.place.nodes().isEmpty()) {
@@ -77,23 +78,21 @@ record NewFailures(
                         && one.isAnnounced()
                         && one.severity == severity
                         && one.isAt(place))
-            .filter(
-                one ->
-                    round.isWithin(
-                        blame.isSymptom(place) ? Times.LINGER : Times.MAX_PAUSE, one.changedAt))
+            .filter(one -> round.isWithin(blame.longestPause(place), one.changedAt))
             .filter(one -> !blame.areNodesBack(one.place))
-            .filter(one -> hasSameCause(place, one) || comesAndGoes(place, one))
+            .filter(one -> blame.hasSameCause(place, one) || comesAndGoes(place, one))
             .reduce((first, later) -> later);
-    if (earlier.filter(one -> one.hasAlert() && hasSameCause(place, one)).isPresent()) {
-      earlier.get().change(State.FAILING, round);
-      return;
-    }
     boolean isFurtherTarget =
         lasting.stream().anyMatch(one -> one.isCritical() && one.incident != null);
     Instant since =
         round.fault(place).filter(any -> !isFurtherTarget).map(Fault::since).orElse(round.at);
     TrackedFailure failure = TrackedFailure.open(place, severity, since, round.at);
-    earlier.ifPresent(one -> failure.noteReturnOf(one, round));
+    earlier.ifPresent(
+        one -> failure.noteReturn(one, Duration.between(one.changedAt, round.at), round.at));
+    // An alert that is still open for other reasons reports the return too.
+    earlier
+        .filter(one -> one.hasAlert() && blame.hasSameCause(place, one))
+        .ifPresent(one -> continueAlert(one, failure));
     Stream.concat(past.stream(), byCheck.at(place).stream())
         .filter(
             one ->
@@ -109,7 +108,7 @@ record NewFailures(
 
   /** Promise 8: a return that a person expects continues the acknowledged alert. */
   private void inherit(TrackedFailure failure, TrackedFailure last) {
-    boolean hasSameCause = hasSameCause(failure.place, last);
+    boolean hasSameCause = blame.hasSameCause(failure.place, last);
     failure.history =
         hasSameCause
             ? Recurrence.inherited(last, round.at)
@@ -118,13 +117,17 @@ record NewFailures(
         && last.isAnnounced()
         && !new Worsening(round, acknowledgements).isWorseThanBefore(failure)
         && acknowledgements.expects(last, Objects.requireNonNull(last.incident))) {
-      failure.notice = Notice.ANNOUNCED;
-      failure.moveTo(last.incident);
+      continueAlert(last, failure);
     }
     last.history = History.NONE;
   }
 
-  /** A hold time can run out in a gap. That counts as downtime, but pages only with new samples. */
+  private static void continueAlert(TrackedFailure earlier, TrackedFailure failure) {
+    failure.notice = Notice.ANNOUNCED;
+    failure.moveTo(earlier.incident);
+  }
+
+  /** A rating can take effect without new samples. That counts as downtime, but does not page. */
   private void noteIfUnconfirmed(Place place) {
     Rating rating = round.read(place).orElseThrow().inEffect();
     boolean isOwn =
@@ -145,7 +148,7 @@ record NewFailures(
               rating,
               round.fault(place).map(Fault::since).orElse(round.at),
               round.at);
-      failure.state = State.HELD;
+      failure.change(State.HELD, round);
       byCheck.at(place).add(failure);
     }
   }
@@ -167,12 +170,5 @@ record NewFailures(
         && blame.roots(place).stream()
             .flatMap(root -> round.status.component(root).flatMap(ComponentStatus::since).stream())
             .anyMatch(earlier.changedAt::isBefore);
-  }
-
-  /** A symptom that returns for another reason does not continue its old incident. */
-  private boolean hasSameCause(Place place, TrackedFailure earlier) {
-    TrackedIncident incident = Objects.requireNonNull(earlier.incident);
-    return incident.cause.equals(blame.causeId(place))
-        || incident.failures.stream().anyMatch(one -> blame.roots(place).contains(one.component()));
   }
 }

@@ -15,6 +15,7 @@ import dev.panopticon.core.evidence.RefillingWindows;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Failure.Place;
+import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.node.Nodes;
 import dev.panopticon.core.rating.Combination;
 import dev.panopticon.core.rating.Rating;
@@ -351,6 +352,27 @@ final class Observation {
   /** Returns the {@code for} of the check at a place. */
   Duration holdTime(Place place) {
     return check(place).map(one -> one.check().holdTimes().worse()).orElse(Duration.ZERO);
+  }
+
+  /** Returns the {@code recover-for} of the check at a place. */
+  Duration recoverFor(Place place) {
+    return check(place).map(one -> one.check().holdTimes().better()).orElse(Duration.ZERO);
+  }
+
+  /** Returns whether the rating at a place has changed in this round. */
+  boolean hasJustTakenEffect(Place place) {
+    return ratings.since(place.component(), place.check()).equals(at);
+  }
+
+  /** Returns whether a failure lasts, and does not only wait for its end. */
+  boolean shows(TrackedFailure failure) {
+    return ShownIncident.isShown(failure.toFailure(), status);
+  }
+
+  /** Returns whether the silence of an acknowledgement covers an alert. */
+  boolean isSilenced(Incident.Alert alert) {
+    PagingOptions.Acknowledged given = options.acknowledged().get(alert.component());
+    return given != null && !alert.severity().isWorseThan(given.covers());
   }
 
   /** Returns the status without hold times. */

@@ -2,6 +2,7 @@ package dev.panopticon.core.internal.incident;
 
 import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Failure.History;
+import dev.panopticon.core.incident.Failure.Notice;
 import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.incident.Incident.Alert;
 import java.time.Duration;
@@ -13,6 +14,9 @@ import java.util.stream.Stream;
 
 /** Keeps the {@link History} of a failure that comes and goes. */
 public final class Recurrence {
+
+  /** A failure that has returned this often comes and goes. */
+  static final int FLAPPING_RETURNS = 2;
 
   private Recurrence() {}
 
@@ -63,9 +67,12 @@ public final class Recurrence {
             .allMatch(one -> !one.pages().isEmpty() && recent(one, now).equals(one));
   }
 
-  /** Returns the history of a critical failure that ends now. */
-  static History ended(TrackedFailure failure, Instant now) {
+  /** Returns the history of a failure with the outage that has ended at the given time. */
+  static History withOutage(TrackedFailure failure, Instant now) {
     History old = failure.history;
+    if (!failure.isCritical() || !(failure.isAnnounced() || failure.notice == Notice.COVERED)) {
+      return old;
+    }
     Stream<Instant> page =
         Stream.ofNullable(failure.incident)
             .flatMap(incident -> Stream.ofNullable(incident.alerts.get(failure.component())))
@@ -80,37 +87,21 @@ public final class Recurrence {
     return new History(
         pages,
         outages,
-        outages == Worsening.FLAPPING_RETURNS ? Optional.of(now) : old.recurringSince(),
+        outages == FLAPPING_RETURNS ? Optional.of(now) : old.recurringSince(),
         // Later outages may not page, so they must not raise the limit for the next.
-        old.briefOutages() > Worsening.FLAPPING_RETURNS
-            ? old.longest()
-            : Times.max(old.longest(), length),
+        old.briefOutages() > FLAPPING_RETURNS ? old.longest() : Times.max(old.longest(), length),
         old.percent());
   }
 
   /** Pauses of a scrape or two do not make a long outage brief. */
   private static Instant outageSince(TrackedFailure failure) {
     Duration pause = failure.longestPause;
-    return !pause.isZero() && isOnlyPause(pause) ? failure.since : failure.returnedAt;
+    return !pause.isZero() && !isPause(pause) ? failure.since : failure.returnedAt;
   }
 
-  /** Returns whether a time without failures is no more than a scrape or two. */
-  static boolean isOnlyPause(Duration time) {
-    return time.compareTo(Times.SCRAPE.multipliedBy(2)) <= 0;
-  }
-
-  /**
-   * Returns the history of a failure that is back under its alert. A first pause of a scrape or two
-   * does not split an outage: a check that knows that it flaps would have stayed critical.
-   */
-  static History resumed(TrackedFailure failure, Instant now) {
-    History history = failure.history;
-    boolean hasOnlyPaused =
-        failure.state == Failure.State.OVER
-            && failure.returns == 0
-            && history.briefOutages() == 1
-            && isOnlyPause(Duration.between(failure.changedAt, now));
-    return hasOnlyPaused ? anew(history.pages(), history.percent()) : history;
+  /** Returns whether a time without failures is more than a good scrape or two. */
+  static boolean isPause(Duration time) {
+    return time.compareTo(Times.TWO_SCRAPES) > 0;
   }
 
   /** Returns the history that the next failure at the place of an ended one begins with. */

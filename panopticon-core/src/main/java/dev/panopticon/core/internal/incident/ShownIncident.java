@@ -1,7 +1,9 @@
 package dev.panopticon.core.internal.incident;
 
+import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.rating.Rating;
@@ -17,9 +19,40 @@ import java.util.stream.Stream;
  */
 public record ShownIncident(Incident incident, ClusterStatus status) {
 
+  /**
+   * Returns whether a failure lasts and the status still shows it. One that has recovered only
+   * waits for its end, and no text may say that it fails.
+   */
+  public static boolean isShown(Failure failure, ClusterStatus status) {
+    if (!Incidents.hasPaused(failure)) {
+      return failure.lasts();
+    }
+    Failure.Place place = failure.place();
+    ComponentStatus component = status.component(place.component()).orElse(null);
+    if (component == null || place.check().isEmpty() || component.isRecovering()) {
+      return component == null || !component.rating().isHealthy() || component.isRecovering();
+    }
+    return component.checks().stream()
+        .filter(check -> check.check().id().equals(place.check()))
+        .anyMatch(check -> isStillRated(failure, check));
+  }
+
+  /** A target has recovered if it is others that keep its check critical. */
+  private static boolean isStillRated(Failure paused, CheckStatus check) {
+    if (paused.state() == Failure.State.UNSEEN) {
+      return paused.course().passed().compareTo(check.check().holdTimes().better()) <= 0;
+    }
+    return !paused.severity().isWorseThan(check.rating())
+        && (paused.place().target().isEmpty() || check.measured().rating() != Rating.CRITICAL);
+  }
+
   private Stream<Failure> failures() {
     return incident.failures().stream()
-        .filter(one -> one.lasts() && one.state() != Failure.State.REMOVED && !status.isHealthy());
+        .filter(
+            one ->
+                isShown(one, status)
+                    && one.state() != Failure.State.REMOVED
+                    && !status.isHealthy());
   }
 
   /** Returns whether it counts as going on. */

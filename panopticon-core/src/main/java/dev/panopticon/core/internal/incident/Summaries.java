@@ -82,7 +82,8 @@ public final class Summaries {
   }
 
   private String targets(TrackedFailure leader, TrackedIncident incident) {
-    List<Failure> lasting = incident.lasting().map(TrackedFailure::toFailure).toList();
+    List<Failure> lasting =
+        incident.lasting().filter(round::shows).map(TrackedFailure::toFailure).toList();
     return round
         .status
         .component(leader.component())
@@ -91,7 +92,10 @@ public final class Summaries {
   }
 
   private boolean isAftermath(TrackedFailure leader, TrackedIncident incident) {
-    return incident.lasting().anyMatch(one -> blame.roots(leader.place).contains(one.component()))
+    return incident
+            .lasting()
+            .filter(round::shows)
+            .anyMatch(one -> blame.roots(leader.place).contains(one.component()))
         && blame.isSymptom(leader.place);
   }
 

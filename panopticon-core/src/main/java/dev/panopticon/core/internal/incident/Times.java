@@ -47,6 +47,9 @@ final class Times {
   /** The most common scrape interval, in which the other targets of a lost node fail too. */
   static final Duration SCRAPE = Duration.ofSeconds(15);
 
+  /** A good sample or two within this time do not show a repair. */
+  static final Duration TWO_SCRAPES = SCRAPE.multipliedBy(2);
+
   /** A restart of Prometheus takes about this long, and its first scrapes twice as long. */
   static final Duration SOURCE_GRACE = Duration.ofSeconds(30);
 

@@ -29,6 +29,7 @@ final class TrackedFailure {
   Instant improvedAt;
   boolean wasMuted;
   History history;
+  Duration passed;
 
   /** Null until a new failure is grouped. */
   @Nullable TrackedIncident incident;
@@ -48,6 +49,7 @@ final class TrackedFailure {
     longestPause = course.longestPause();
     percent = course.percent();
     wasMuted = course.wasMuted();
+    passed = course.passed();
     history = Recurrence.recent(failure.history(), at);
     improvedAt = Times.min(course.improvedAt(), at);
   }
@@ -56,6 +58,14 @@ final class TrackedFailure {
     Course course = new Course(at, at, 0, Duration.ZERO, 0, Instant.EPOCH, /* wasMuted= */ false);
     return new TrackedFailure(
         new Failure(place, severity, since, Notice.WAITING, State.FAILING, course), at);
+  }
+
+  /** Returns a failure that only the alert of another process shows so far. */
+  static TrackedFailure found(Place place, Rating severity, Instant since, Instant at) {
+    Course course =
+        new Course(at, since, 0, Duration.ZERO, 0, Instant.EPOCH, /* wasMuted= */ false);
+    return new TrackedFailure(
+        new Failure(place, severity, since, Notice.ANNOUNCED, State.UNSEEN, course), at);
   }
 
   static Place placeWith(Place place, String target, List<String> nodes) {
@@ -70,7 +80,8 @@ final class TrackedFailure {
         since,
         notice,
         state,
-        new Course(changedAt, returnedAt, returns, longestPause, percent, improvedAt, wasMuted),
+        new Course(
+            changedAt, returnedAt, returns, longestPause, percent, improvedAt, wasMuted, passed),
         history);
   }
 
@@ -84,48 +95,57 @@ final class TrackedFailure {
     }
   }
 
+  /** Moves a lasting failure to its next state. Nothing else changes the state. */
   void change(State next, Observation round) {
-    State last = state;
-    Instant lastReturn = returnedAt;
-    if ((last == State.PASSING || last == State.OVER)
-        && (next == State.FAILING || next == State.HELD)) {
-      history = Recurrence.resumed(this, round.at);
-      noteReturnOf(this, round);
-    } else if (last == State.UNSEEN && next != last && next != State.PASSING) {
-      // A gap does not show that a failure has lasted without a pause.
+    Duration pause = passed(round.at);
+    Instant passingSince = passingSince(round);
+    if (state == State.UNSEEN && next != state) {
+      // A gap does not show that a failure has lasted.
       returnedAt = returnedAt.plus(Duration.between(changedAt, round.at));
-    } else if (last == State.PASSING && !round.isWithin(Times.MAX_PAUSE, changedAt)) {
+      changedAt = round.at;
+    }
+    if (next == State.OVER) {
+      Duration recovery = Times.min(pause, round.recoverFor(place));
+      history = Recurrence.withOutage(this, round.at.minus(pause).plus(recovery));
+      changedAt = (hasPaused() ? passingSince : round.at).plus(recovery);
+      passed = Duration.ZERO;
+    } else if (hasPaused() && (next == State.FAILING || next == State.HELD)) {
+      if (Recurrence.isPause(pause)
+          && (round.hasJustTakenEffect(place) || !place.target().isEmpty())) {
+        history = Recurrence.withOutage(this, round.at.minus(pause));
+      }
+      noteReturn(this, pause, round.at);
+      changedAt = round.at;
+      passed = Duration.ZERO;
+    } else if (next != state) {
+      changedAt = round.at;
+      passed = pause;
+    } else if (pause.compareTo(Times.MAX_PAUSE) >= 0) {
       returns = 0; // it has stopped coming back, even if its rating is still held
     }
-    if (next == State.OVER && isCritical() && (isAnnounced() || notice == Notice.COVERED)) {
-      history = Recurrence.ended(this, round.at);
-      returnedAt = lastReturn; // a gap before its end does not show another return either
-    }
     state = next;
-    changedAt = next == last ? changedAt : round.at;
   }
 
-  /** Takes back the end of a failure that has only paused, which does not count as a return. */
-  void resume(State next, Instant at) {
-    history = Recurrence.resumed(this, at);
-    state = next;
-    changedAt = at;
+  /** Notes that this failure, or an earlier one at its place, is back after a pause. */
+  void noteReturn(TrackedFailure earlier, Duration pause, Instant at) {
+    longestPause = Times.max(earlier.longestPause, pause);
+    returns = earlier.returns + 1;
+    returnedAt = at;
   }
 
-  void noteReturnOf(TrackedFailure earlier, Observation round) {
-    longestPause = Times.max(earlier.longestPause, Duration.between(earlier.changedAt, round.at));
-    returns = earlier.hasStoppedReturning(round) ? 1 : earlier.returns + 1;
-    returnedAt = round.at;
+  /** Returns whether it passed when it was last measured. */
+  boolean hasPaused() {
+    return state == State.PASSING || !passed.isZero();
   }
 
-  /**
-   * Returns whether a resolved failure has missed its next return. The time since its end does not
-   * show that, because a gap can delay the end.
-   */
-  private boolean hasStoppedReturning(Observation round) {
-    return !lasts()
-        && !hasAlert()
-        && !round.isWithin(Times.LASTING.plus(Times.MAX_PAUSE), returnedAt);
+  /** Returns for how long it has been measured to pass, up to a round. */
+  Duration passed(Instant at) {
+    return state == State.PASSING ? passed.plus(Duration.between(changedAt, at)) : passed;
+  }
+
+  /** Returns when it began to pass, on the clock of {@code returnedAt}, which a gap stops. */
+  Instant passingSince(Observation round) {
+    return (state == State.UNSEEN ? changedAt : round.at).minus(passed(round.at));
   }
 
   String component() {

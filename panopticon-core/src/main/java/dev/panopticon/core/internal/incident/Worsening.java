@@ -24,9 +24,6 @@ record Worsening(Observation round, Acknowledgements acknowledgements) {
   /** A failure is much worse if only this part of what still worked is left. */
   private static final double MUCH_LESS = 0.25;
 
-  /** A failure that has returned this often comes and goes. */
-  static final int FLAPPING_RETURNS = 2;
-
   /** Returns why a failure must page again, if it must. */
   Optional<Reason> reason(TrackedFailure failure, Instant pagedAt) {
     if (hasBecomeTotal(failure, pagedAt) || hasReturnedWorse(failure, pagedAt)) {
@@ -66,13 +63,13 @@ record Worsening(Observation round, Acknowledgements acknowledgements) {
   private boolean hasBecomeLasting(TrackedFailure failure) {
     History history = failure.history;
     boolean hasLostItsPauses =
-        failure.returns > FLAPPING_RETURNS
-            && history.briefOutages() >= failure.returns + FLAPPING_RETURNS;
+        failure.returns > Recurrence.FLAPPING_RETURNS
+            && history.briefOutages() >= failure.returns + Recurrence.FLAPPING_RETURNS;
     if (hasLostItsPauses) {
       return true;
     }
     return !round.isWithin(Times.LASTING, failure.returnedAt)
-        && (failure.returns >= FLAPPING_RETURNS
+        && (failure.returns >= Recurrence.FLAPPING_RETURNS
             || (history.recurringSince().isPresent()
                 && !round.isWithin(Times.oneAndAHalf(history.longest()), failure.returnedAt)));
   }
@@ -100,12 +97,14 @@ record Worsening(Observation round, Acknowledgements acknowledgements) {
             && failure.longestPause.compareTo(Times.MAX_FIRST_PAUSE) > 0
             && !round.isWithin(Times.SAME_FAULT.plus(failure.longestPause), pagedAt);
     boolean wasAcknowledged =
-        round.ratings.since(failure.component(), failure.place.check()).equals(round.at)
+        round.hasJustTakenEffect(failure.place)
             && isAcknowledgedSince(pagedAt, failure)
             && !isAcknowledgedSince(failure.returnedAt, failure);
     return !acknowledgements.expects(failure, Objects.requireNonNull(failure.incident))
         && ((failure.returns == 1 && wasLong)
-            || (failure.returns > 0 && failure.returns <= FLAPPING_RETURNS && wasAcknowledged));
+            || (failure.returns > 0
+                && failure.returns <= Recurrence.FLAPPING_RETURNS
+                && wasAcknowledged));
   }
 
   /**
@@ -152,14 +151,11 @@ record Worsening(Observation round, Acknowledgements acknowledgements) {
     Duration range = check.map(Signs::shortestRange).orElse(Duration.ZERO);
     boolean countsInstances = check.filter(one -> !one.voters().by().isEmpty()).isPresent();
     Duration scrapes =
-        countsInstances
-            ? Times.min(round.holdTime(place), Times.SCRAPE.multipliedBy(2))
-            : Duration.ZERO;
+        countsInstances ? Times.min(round.holdTime(place), Times.TWO_SCRAPES) : Duration.ZERO;
     Duration filling = Times.oneAndAHalf(Times.max(range, scrapes));
     return pagedAt.equals(round.at)
         || round.isWithin(Times.min(filling, Times.UNREPORTED), pagedAt)
-        || round.isWithin(
-            Times.min(filling, range.plus(Times.SCRAPE.multipliedBy(2))), failure.since);
+        || round.isWithin(Times.min(filling, range.plus(Times.TWO_SCRAPES)), failure.since);
   }
 
   /**

@@ -7,7 +7,7 @@
  *   <li>A later fault pages again, as a new incident ({@code IncidentChoice}).
  *   <li>Much worse pages again, once ({@code Worsening}).
  *   <li>Only a person mutes, and what still fails pages when that ends ({@code Muting}).
- *   <li>Resolved means over ({@code Failures}, {@code Recovery}).
+ *   <li>Resolved means over ({@code FailureStates}, {@code AlertEnds}).
  *   <li>A restart changes nothing, and a second replica adds no incident ({@code FoundAlert}).
  *   <li>A storm wakes a team a few times ({@code Storms}).
  *   <li>Working on a fault does not page ({@code KnownFailures}, {@code Recurrence}).

@@ -16,6 +16,7 @@ import dev.panopticon.core.insight.LostNode;
 import dev.panopticon.core.internal.incident.CauseRunbooks;
 import dev.panopticon.core.internal.incident.NodeOwners;
 import dev.panopticon.core.internal.incident.Recurrence;
+import dev.panopticon.core.internal.incident.ShownIncident;
 import dev.panopticon.core.internal.incident.Summaries;
 import dev.panopticon.core.internal.text.OneLine;
 import dev.panopticon.core.internal.text.Text;
@@ -81,15 +82,14 @@ public final class AlertTexts {
   }
 
   /** Returns the lasting failures that an alert reports, or else the muted ones that keep it. */
-  public static List<Failure> failures(Incident incident, Incident.Alert alert) {
+  public List<Failure> failures(Incident incident, Incident.Alert alert) {
     List<Failure> announced = failures(incident, alert, Failure.Notice.ANNOUNCED);
     return announced.isEmpty() ? failures(incident, alert, Failure.Notice.MUTED) : announced;
   }
 
-  private static List<Failure> failures(
-      Incident incident, Incident.Alert alert, Failure.Notice notice) {
+  private List<Failure> failures(Incident incident, Incident.Alert alert, Failure.Notice notice) {
     return incident.failures().stream()
-        .filter(one -> one.lasts() && one.notice() == notice)
+        .filter(one -> ShownIncident.isShown(one, status) && one.notice() == notice)
         .filter(one -> one.place().component().equals(alert.component()))
         .toList();
   }
@@ -139,7 +139,7 @@ public final class AlertTexts {
             .toList();
     AlertMessage message = ofComponent(component, alert.severity(), failures, gone, start);
     List<Failure> ofIncident =
-        incident.failures().stream().filter(one -> one.state() != Failure.State.OVER).toList();
+        incident.failures().stream().filter(one -> ShownIncident.isShown(one, status)).toList();
     return withLastLine(
         startingWith(message, Summaries.ofTargets(ofIncident, component)),
         Recurrence.sentence(failures));

@@ -43,7 +43,7 @@ final class IncidentAlerts {
 
   private Alert of(Incident incident, Incident.Alert alert) {
     Alert.Name name = Alert.Name.of(round.status().cluster().id(), alert);
-    List<Failure> failures = AlertTexts.failures(incident, alert);
+    List<Failure> failures = texts.failures(incident, alert);
     Optional<Alert> open = Optional.ofNullable(before.get(name));
     Optional<Alert> last =
         open.or(

@@ -3,6 +3,7 @@ package dev.panopticon.samples.statuspage;
 import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.incident.Incident.Assignee;
 import dev.panopticon.core.incident.Incident.Coverage;
+import dev.panopticon.core.internal.incident.Incidents;
 import dev.panopticon.core.internal.incident.Recurrence;
 import dev.panopticon.core.watch.AcknowledgedFaults;
 import dev.panopticon.core.watch.TrackerState;
@@ -56,7 +57,10 @@ record TrackedAcknowledgements(AcknowledgementRepository stored) {
   /** The page drops an acknowledgement at the repair, but a tracker needs it to name a relapse. */
   private static boolean hasRecovered(Incident incident, Coverage old, Instant now) {
     return incident.failures().stream()
-        .noneMatch(one -> one.lasts() || Recurrence.isExpected(one, old.person().since(), now));
+        .noneMatch(
+            one ->
+                (one.lasts() && !Incidents.hasPaused(one))
+                    || Recurrence.isExpected(one, old.person().since(), now));
   }
 
   private static boolean covers(AcknowledgedFaults faults, Incident.Alert alert) {

@@ -87,7 +87,7 @@ class PastDocumentsTest {
           111 011 nnn nnn nnn 011 111 111 111 111 | db     | db api reports | cache web
           111 211 xxx xxx xxx 211 111 111 111 111 | db     | db api         | cache web reports
           111 xxx xxx xxx 111 111 111 111         | source | ''             | db cache web api reports
-          111 xxx xxx xxx 011 111 111 111         | db     | db api reports | web
+          111 xxx xxx xxx 011 111 111 111         | db     | db api reports | ''
           111 x11 x12 x12 111 111 111 111         | web    | web            | db api reports
           111 011 01_ 01_ 111 111 111 111         | db     | db api reports | ''
           111 011 01_ 01_ 111 111 111 111         | web    | web            | ''

@@ -144,7 +144,8 @@ class IncidentNotificationsTest {
       it pages if it outlasts their cause
         store=0 web=0 60 acknowledge 120 traffic=0 300 store=1 web=1 120
         store: store web
-        store: web -store -web
+        store: store web -web
+        store: web -store
 
       a late symptom that outlasts its cause
         proxies-of-team store=0 web=0 120 jobs=0 600 store=1 web=1 900
