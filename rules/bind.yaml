@@ -46,3 +46,5 @@ checks:
     query: bind_up{job="${bind_job}"}
     healthy: value == 1
     combine: *one
+# Blind spot: The servers in one job are taken to stand in for each other, unless a label such as `site` differs. That
+#   is wrong for servers with different zones or clients.

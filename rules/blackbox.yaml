@@ -113,3 +113,5 @@ checks:
     combine: worst
     silent: unknown
     for: 1m               # the exporter may restart
+# Blind spot: `init` takes similar DNS probes of one job for servers that stand in for each other. That is wrong for a
+#   probe that you later add to this job with another question.

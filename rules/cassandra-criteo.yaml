@@ -121,3 +121,4 @@ checks:
     healthy: value == 0   # the catalogue
     else: warning
     combine: worst
+# Blind spot: A joining node can hide one that is down. Raise `cassandra_nodes` when you add a node.

@@ -58,3 +58,4 @@ checks:
     healthy: value >= consul_certificate_healthy * 86400
     warning: value > 3600 # the value can be an hour old, so with less the certificate may have expired
     combine: worst
+# Blind spot: Only the servers' own certificates are rated, and Consul 1.7 does not report them.

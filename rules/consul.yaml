@@ -70,3 +70,4 @@ needs:
   versions: 0.3.0 or newer
   transient: []
 links: { wiki: https://developer.hashicorp.com/consul/docs }
+# Blind spot: consul_exporter shows neither commit times nor certificates.

@@ -72,3 +72,4 @@ checks:
     healthy: value < 3
     combine: worst
     for: 30s
+# Blind spot: A container that ends before most scrapes see it only counts as stopped, and not as a crash loop.

@@ -147,3 +147,4 @@ checks:
     steady: *requests
     by: whole-cluster
     targets: *job
+# Blind spot: A syntax error in the Corefile can prevent a reload from starting. Only the log shows this.

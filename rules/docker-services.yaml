@@ -251,3 +251,13 @@ checks:
     else: warning
     combine: worst
     for: 5m               # ours
+# Blind spot: A new service that ends within five minutes, without passing a health check, looks like a migration.
+# Blind spot: A service with fewer replicas than it should have looks scaled down, and a paused container counts as
+#   running.
+# Blind spot: When Panopticon starts, it finds a stopped service only if one of its containers ran for six minutes
+#   within the last 26 hours.
+# Blind spot: If all containers of a machine stop, a cAdvisor with `--docker_only` looks like one that cannot read
+#   Docker, so they are only unknown.
+# Blind spot: Failed health checks need cAdvisor 0.55 or newer.
+# Blind spot: If cAdvisor is older than 0.57 and drops the labels of containers, a fast crash loop can take seven
+#   minutes to page.

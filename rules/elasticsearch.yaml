@@ -178,3 +178,5 @@ checks:
     warning: value >= elasticsearch_disk_warning
     combine: worst
     for: 2m
+# Blind spot: With several exporters, exported rules cannot rate `disk-before-8-5` unless you override it with `by:
+#   [cluster, instance]`.

@@ -127,3 +127,4 @@ checks:
     steady: *requests
     by: envoy_http_conn_manager_prefix
     voters: 0
+# Blind spot: A service that hangs looks healthy while other services answer on the same listener.

@@ -121,3 +121,5 @@ checks:
     # of the vendor's mixin. A database shrinks only when somebody defragments it.
     combine: worst
     for: 1m               # as `up`: a restart takes these series away
+# Blind spot: After a full database has been compacted, its alarm still blocks writes. The metrics show that only when a
+#   client tries to write. Run `etcdctl alarm list`.

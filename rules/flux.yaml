@@ -70,3 +70,4 @@ checks:
     healthy: '!oneOf(labels.ready, "False", "false")'
     else: warning         # the packs of the applications say whether they still work
     for: 15m              # ours: a failed release is tried again
+# Blind spot: It is not noticed if a shard, an image controller or the notification controller is scaled to zero.

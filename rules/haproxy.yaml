@@ -152,3 +152,6 @@ checks:
     warning: used < most
     combine: worst
     for: 1m
+# Blind spot: Certificates, and old processes that still serve after a reload, are not rated.
+# Blind spot: Response times are rated only for services that are `behind` it, and that get at least six requests a
+#   minute.

@@ -117,3 +117,4 @@ checks:
     relabel: *namespace
     by: [namespace, ingress]
     voters: 0
+# Blind spot: Requests for wildcard hosts are only counted with `--metrics-per-host=false`.

@@ -153,3 +153,5 @@ checks:
           or max by (destination_workload) (sum by (destination_workload, reporter) (rate(istio_requests_total[5m] offset 1d))) >= ${calls_steady})
           unless max by (destination_workload) (sum by (destination_workload, reporter) (rate(istio_requests_total[3m]) or rate(istio_requests_total[${short_window}]))) > 0,
           "source_workload", "$1", "destination_workload", "(.+)"))
+# Blind spot: A dead service often leaves no failed calls. It is then at most a warning, and is forgotten after a day.
+#   Rate its deployment too.

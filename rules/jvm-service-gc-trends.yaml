@@ -48,3 +48,4 @@ checks:
     warning: share < 0.5
     combine: { healthy: all, warning: service_needed }
     for: 5m
+# Blind spot: It counts pauses, and not the time that threads wait for memory under ZGC or Shenandoah.

@@ -45,3 +45,6 @@ checks:
     durations: http_server_requests_seconds{job="${service_job}",uri!~"/actuator.*|/q/.*|/health.*|/metrics|.*/(events|sse|stream)",status!="101"}
   traffic: { steady: *requests }
   hanging: { steady: *requests, runbook: *threads }
+# Blind spot: Spring Boot 4.2 counts requests in progress only with
+#   `management.metrics.observations.include-active-long-task-timer=true`. Without it, the check `hanging` sees nothing.
+# Blind spot: Requests that have hung for more than a day, while others succeed, are taken for long polls and only warn.

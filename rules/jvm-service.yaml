@@ -191,3 +191,5 @@ checks:
     warning: share < 0.5  # ours: more time goes into the heap than into requests
     combine: { healthy: all, warning: service_needed }
     for: 5m               # an instance that starts collects more
+# Blind spot: Metaspace, native memory and connection pools other than HikariCP are not rated.
+# Blind spot: Without Micrometer, garbage collection needs jvm-service-gc-trends.yaml.

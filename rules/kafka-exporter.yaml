@@ -175,3 +175,4 @@ checks:
     else: warning
     combine: worst
     for: 2m               # ours: the time that jvm-service.yaml allows for a restart
+# Blind spot: Missing consumers are only a warning.

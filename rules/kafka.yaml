@@ -112,3 +112,4 @@ checks:
     else: warning         # as Strimzi does
     voters: *left
     combine: worst
+# Blind spot: Unclean leader elections, which lose messages, are not rated.

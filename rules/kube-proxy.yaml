@@ -58,3 +58,5 @@ checks:
     healthy: value <= 60  # ours
     warning: synced == 0 && labels.ip_family == "IPv6"    # it has never worked, and the cluster may not use it
     for: 15m              # as `up`
+# Blind spot: If its metrics lack the label `ip_family`, a successful sync for IPv4 hides a failing one for IPv6, and
+#   the reverse.

@@ -211,3 +211,5 @@ checks:
     healthy: available >= 0.75 * wanted
     warning: available >= 0.25 * wanted
     for: 5m               # as long as Kubernetes waits before it replaces the pods of a lost node
+# Blind spot: If you cordon a dead node while it still counts as ready, it is taken to be rebooting for half an hour.
+# Blind spot: The pods of a node that is cut off are only unknown until a caller fails.

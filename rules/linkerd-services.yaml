@@ -155,3 +155,6 @@ checks:
             or on (deployment) rate(response_total{direction="inbound",tls="no_identity",route_name!="probe",target_port!="4191"}[5m] offset 1d)) >= ${calls_steady})
           unless sum by (deployment) (label_replace(sum by (dst_deployment) (rate(response_total{direction="outbound"}[3m]) or rate(response_total{direction="outbound"}[${short_window}])), "deployment", "$1", "dst_deployment", "(.*)")
             or on (deployment) (rate(response_total{direction="inbound",tls="no_identity",route_name!="probe",target_port!="4191"}[3m]) or rate(response_total{direction="inbound",tls="no_identity",route_name!="probe",target_port!="4191"}[${short_window}]))) > 0))
+# Blind spot: Calls to stateful sets are not rated.
+# Blind spot: A dead service often leaves no failed calls. It is then at most a warning, and is forgotten after a day.
+#   Rate its deployment too.

@@ -65,3 +65,4 @@ checks:
     combine: *half
     for: 2m               # ours: a short peak is normal
     recover-for: 1m       # ours: a full server has a free connection now and then
+# Blind spot: Evictions and a cold cache are not rated, because no hit rate fits every cache.

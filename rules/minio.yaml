@@ -138,3 +138,4 @@ checks:
     value: online
     healthy: online == 1  # the catalogue of awesome-prometheus-alerts, critical
     for: 1m               # ours
+# Blind spot: The loss of its key server is not noticed while nothing uses that server.

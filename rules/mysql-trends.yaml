@@ -107,3 +107,5 @@ checks:
     combine: worst
     silent: unknown
     for: 2m               # ours: a rotation reaches the clients in this time
+# Blind spot: Except on MariaDB, logins that were already refused an hour before Panopticon started are taken for probes
+#   of the port.

@@ -256,3 +256,5 @@ checks:
     undercount: value == 0    # also if the exporter cannot log in
     combine: *any
     for: 10m              # ours: nothing is broken but the view of it
+# Blind spot: A single server that refuses its exporter looks like a dead one.
+# Blind spot: A replica takes 60 seconds to notice that its primary is frozen or lost.

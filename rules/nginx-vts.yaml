@@ -115,3 +115,4 @@ checks:
     relabel: *site
     by: site
     voters: 0
+# Blind spot: A service that hangs looks healthy.

@@ -71,3 +71,5 @@ checks:
     else: warning
     combine: *one
     for: 2m
+# Blind spot: `stub_status` has no status codes, and does not show that no connection is left for the upstream. Add a
+#   probe.

@@ -108,3 +108,4 @@ checks:
     healthy: value <= 0
     warning: traces <= accepted_traces && metrics <= accepted_metrics && logs <= accepted_logs   # ours: up to half
     for: 5m               # ours
+# Blind spot: With the feature gate `receiverhelper.newReceiverMetrics`, data that fails inside a receiver is not rated.

@@ -191,3 +191,4 @@ checks:
     else: warning
     combine: *any
     for: 1h               # ours: whoever changes a setting chooses the hour of the restart
+# Blind spot: The lag of a standby cluster is not rated.

@@ -72,3 +72,5 @@ checks:
     warning: waiting <= workers    # ours: beyond that, a request waits longer than it runs
     combine: *one
     for: 2m               # ours: a short peak is normal
+# Blind spot: A pool on a Unix socket does not report its queue. If it is full, it is therefore only a warning for as
+#   long as its status endpoint answers.

@@ -70,3 +70,6 @@ checks:
     combine: worst
     silent: unknown
     for: 15m              # as `queue` in postfix.yaml
+# Blind spot: On a server with fewer than three mails a minute, deferred mail is only a warning, and that can take 45
+#   minutes.
+# Blind spot: Mail that bounces has left the queue, and is not rated.

@@ -71,3 +71,5 @@ checks:
     combine: worst
     silent: unknown
     for: 5m               # as in cloudnative-pg.yaml
+# Blind spot: The check `statements` misses a lock while many other transactions of that database finish.
+# Blind spot: The check `archiving` misses a command that hangs.

@@ -311,3 +311,4 @@ checks:
     healthy: value <= 1e9 # ours: PostgreSQL itself freezes from 2e8 on, and leaves out everything else from 1.6e9 on
     warning: value < 2e9
     combine: worst
+# Blind spot: The check `locks` needs exporter 0.17, and `transaction-ids` needs `--collector.database_wraparound`.

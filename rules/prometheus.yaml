@@ -124,3 +124,5 @@ checks:
     healthy: value > 0 || most == 0
     combine: *any
     for: 1m               # ours
+# Blind spot: A second server must scrape it to see restarts and storage faults.
+# Blind spot: Growing cardinality is not rated.

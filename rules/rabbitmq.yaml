@@ -221,3 +221,5 @@ checks:
     else: critical
     combine: worst
     for: 2m               # as in the catalogue
+# Blind spot: Single queues are only seen with `prometheus.return_per_object_metrics`.
+# Blind spot: Missing consumers are only a warning.

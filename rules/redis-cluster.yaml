@@ -182,3 +182,5 @@ checks:
     combine: { healthy: all, warning: any }
     silent: warning
     for: 2m               # as in redis.yaml
+# Blind spot: A master at `maxclients` is only a warning. Such a server refuses its exporter, so nothing shows that it
+#   is a master.

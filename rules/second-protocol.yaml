@@ -32,3 +32,5 @@ checks:
     warning: second_errors_warning
     for: requests_hold
     critical-from: 10     # failures
+# Blind spot: If a service has both HTTP and gRPC, the failed requests of both are rated. Latency, routes and traffic
+#   are rated for only one of them.

@@ -110,3 +110,5 @@ checks:
           or sum by (server) (rate(traces_service_graph_request_total[5m] offset 1d)) >= ${calls_steady})
           unless sum by (server) (rate(traces_service_graph_request_total[${graph_window}])) > 0,
           "client", "$1", "server", "(.+)"))
+# Blind spot: A dead service often leaves no failed calls. It is then at most a warning, and is forgotten after a day.
+#   Rate its deployment too.

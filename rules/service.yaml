@@ -156,3 +156,6 @@ checks:
     healthy: 0            # whatever its usual traffic is, because a new service has none
     else: critical
     for: 30s
+# Blind spot: A single route that fails is only a warning, unless that makes the whole service exceed its limit.
+# Blind spot: A route with little traffic recovers together with its service. If it still fails now and then, that can
+#   go unnoticed for up to half an hour.

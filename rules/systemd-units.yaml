@@ -79,3 +79,4 @@ checks:
     else: warning         # as in the exporter's mixin; a stopped unit is inactive, and has not failed
     combine: worst
     for: 5m               # as in the mixin
+# Blind spot: If several units have failed, the brief status does not name them all.

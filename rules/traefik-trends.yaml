@@ -203,3 +203,5 @@ checks:
     relabel: *service
     by: service
     voters: 0
+# Blind spot: The lost route of a quiet service, and a certificate that was never issued, are not noticed. Add a probe
+#   for each important route.

@@ -97,3 +97,5 @@ checks:
     else: warning
     combine: worst
     for: 2m
+# Blind spot: An audit device that hangs blocks requests without counting a failure.
+# Blind spot: Failed requests are not rated before Vault 1.20, or for OpenBao.

@@ -55,3 +55,5 @@ needs:
   versions: 1.8.0 or newer
   transient: []
 links: { wiki: https://github.com/weaveworks/weave }
+# Blind spot: One failed connection is taken for that of a router to itself. If it is to a further host, it only shows
+#   while it is tried again.

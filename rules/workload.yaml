@@ -276,3 +276,11 @@ checks:
     warning: targets > 0
     else: unknown
     for: 5m               # Prometheus needs a while to find new pods
+# Blind spot: With Azure's default metrics, a stateful set that cannot create any pod looks scaled to zero. Collect
+#   `kube_statefulset_replicas`.
+# Blind spot: A new pod that never gets ready, or cannot mount its volume, looks like a slow start for five minutes.
+# Blind spot: A Service that lost its endpoints over an hour ago is only noticed if Panopticon saw it happen, and only
+#   if no other Service leads to that workload.
+# Blind spot: A Service without endpoints raises no alarm if its name ends in `-metrics`, `-canary`, `-preview` or a
+#   role such as `-replica`.
+# Blind spot: A store with ready pods that refuses only new connections is unknown until a service fails.

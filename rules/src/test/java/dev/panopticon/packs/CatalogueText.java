@@ -3,6 +3,7 @@ package dev.panopticon.packs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Writes CATALOGUE.md, which lists the checks, queries and parameters of each pack. */
@@ -11,13 +12,17 @@ final class CatalogueText {
       """
       # The catalogue
 
-      This page lists all packs with their queries and parameters. [The README](README.md#which-pack) helps you choose among them.
+      This page lists all packs with their queries, parameters and blind spots. [The README](README.md#which-pack) helps you choose among them.
 
       Every pack has rule tests with written samples. Some were also run against the real system: in a
       [drill](../docs/contributing/tests.md#drills), or on a recording of a system that was broken on purpose. Such a run
       covers a few faults, not every check.
 
       """;
+
+  /** A comment on what a pack misses, with its indented further lines. */
+  private static final Pattern BLIND_SPOT =
+      Pattern.compile("(?m)^# Blind spot: (.*(?:\\n#   .*)*)");
 
   /** What each pack was run against, by its file. */
   static final Map<?, ?> REAL_SYSTEMS = Pack.read("src/test/resources/real-systems.txt");
@@ -53,8 +58,18 @@ final class CatalogueText {
     if (!roles.isEmpty()) {
       text.append("Stands on %s.\n".formatted(roles));
     }
-    text.append(parameters(pack)).append(checks(pack));
+    text.append(blindSpots(pack)).append(parameters(pack)).append(checks(pack));
     return text.toString();
+  }
+
+  private static String blindSpots(Pack pack) {
+    String items =
+        BLIND_SPOT
+            .matcher(Pack.source(pack.file()))
+            .results()
+            .map(comment -> "- %s\n".formatted(comment.group(1).replace("\n#   ", " ")))
+            .collect(Collectors.joining());
+    return items.isEmpty() ? "" : "\nBlind spots:\n\n" + items;
   }
 
   private static String edges(Pack pack) {

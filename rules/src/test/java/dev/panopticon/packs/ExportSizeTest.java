@@ -44,7 +44,7 @@ class ExportSizeTest {
           .forEach(check -> general.add(pack + ": " + check));
     }
 
-    // docs/rules/shipped-rules.md explains why.
+    // "Packs" in CONTRIBUTING.md explains why.
     assertThat(general)
         .containsExactly(
             "elasticsearch.yaml: disk",

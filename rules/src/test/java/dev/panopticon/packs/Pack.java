@@ -67,8 +67,13 @@ record Pack(String file, Map<?, ?> keys) {
   }
 
   static Map<?, ?> read(String name) {
+    return new Yaml().load(source(name));
+  }
+
+  /** Returns the text of a file, with its comments. */
+  static String source(String name) {
     try {
-      return new Yaml().load(Files.readString(FOLDER.resolve(name)));
+      return Files.readString(FOLDER.resolve(name));
     } catch (IOException bad) {
       throw new UncheckedIOException(bad);
     }

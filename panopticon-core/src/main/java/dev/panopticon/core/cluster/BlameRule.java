@@ -23,8 +23,6 @@ import java.util.stream.Stream;
  * {@code none}, and the guesses of its stack. A service may need the stores of its stack, and the
  * services that are no closer to users. The backends of a proxy are closest, and among equals those
  * with a name such as {@code web}. So two ordinary services of a stack may each need the other.
- *
- * <p>The manual's page on root causes lists the same names in the same order.
  */
 enum BlameRule {
   /**
