@@ -23,7 +23,10 @@ import java.util.stream.Stream;
  */
 public final class ReplicaLabels {
   private static final List<String> KNOWN = List.of("prometheus_replica", "replica");
+
+  /** A server that is further behind than this is ignored. */
   private static final long MAX_LAG_MILLIS = Duration.ofMinutes(1).toMillis();
+
 
   private final Set<String> declared;
   private final Set<String> names;

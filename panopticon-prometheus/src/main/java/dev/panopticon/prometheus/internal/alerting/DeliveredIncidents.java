@@ -29,6 +29,9 @@ import java.util.stream.Collectors;
  * the host, or alerts that it has found in Alertmanager. It then passes that to the same function
  * of the core, and keeps the result until it agrees with the tracker again. It cannot tell the
  * tracker instead, because it only receives rounds, and several deliveries may share one tracker.
+ *
+ * <p>Without this second call, a new symptom of a silenced cause would not page. The class also has
+ * rules of its own, which keep acknowledgements and the alerts of other replicas from paging twice.
  */
 final class DeliveredIncidents {
 

@@ -24,7 +24,10 @@ public record FetchOptions(
     ReplicaLabels replicaLabels,
     boolean mergesQueries,
     Duration historyDeadline) {
+
+  /** Short, because looking up what changed before a fault delays its alert. */
   private static final Duration DEFAULT_HISTORY_DEADLINE = Duration.ofSeconds(3);
+
   private static final Duration DEFAULT_DEADLINE = Duration.ofSeconds(10);
   private static final Duration MIN_DEADLINE = Duration.ofMillis(1);
   private static final Duration MAX_DEADLINE = Duration.ofDays(1);

@@ -20,7 +20,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the owner of a host that something calls, or of the backend of a proxy. Immutable. */
+/**
+ * Finds the owner of a host that something calls, or of the backend of a proxy. On Docker, {@code
+ * DockerRoutes} adds guesses of its own. Immutable.
+ */
 public final class Linker<T> {
 
   /** For a caller that may reach any namespace by a name without a domain. */

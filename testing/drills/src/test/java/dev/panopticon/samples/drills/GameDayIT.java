@@ -19,7 +19,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The file that {@code init} writes, without edits, rates a real shop by what its users get. */
+/**
+ * The file that {@code init} writes, without edits, rates a real shop by what its users get. To add
+ * an event, add a row to the table and a case to {@code GameDay.cause}.
+ */
 class GameDayIT {
   // Only successful requests show that Redis works without its exporter, so it stays a root cause.
   private static final String EVENTS =

@@ -26,7 +26,10 @@ final class ShortWindows {
   private static final long MIN_SECONDS = 30;
   private static final long MIN_FAMILY_SECONDS = 60;
   private static final long MAX_SECONDS = 360;
+
+  /** Failed requests wait for one scrape, so that a dead store is seen before them. */
   private static final long DEFAULT_HOLD_SECONDS = 15;
+
 
   /** An outage must be reported quickly, even if the first alert then misses its cause. */
   private static final long MAX_HOLD_SECONDS = 45;

@@ -15,6 +15,10 @@ import java.util.zip.CRC32;
  * The keys that describe a component file itself. They apply to the values in that file wherever
  * those are merged, and never to those of an override or of a file that extends it.
  *
+ * <p>In an adaptable file, runbooks get the namespace of a pod, the checks {@code up} and {@code
+ * restarts} of a workload without users wait as long as its pods, a proxy's limits by backend give
+ * way to those of a service, and queries over hours run in the background.
+ *
  * @param id its {@code component}; empty in any other source
  * @param isAdaptable whether its values are defaults that may be adapted to a site
  * @param neededMetrics the metrics that a running system always has
