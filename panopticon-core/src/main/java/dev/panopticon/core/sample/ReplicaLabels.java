@@ -27,7 +27,6 @@ public final class ReplicaLabels {
   /** A server that is further behind than this is ignored. */
   private static final long MAX_LAG_MILLIS = Duration.ofMinutes(1).toMillis();
 
-
   private final Set<String> declared;
   private final Set<String> names;
 

@@ -16,7 +16,6 @@ final class OAuth2Tokens implements Credentials {
   /** A token is renewed this long before it expires, or after half of a shorter lifetime. */
   private static final Duration MAX_MARGIN = Duration.ofMinutes(2);
 
-
   /** A token whose lifetime is unknown is renewed after this time. */
   private static final Duration ASSUMED_LIFETIME = Duration.ofHours(1);
 

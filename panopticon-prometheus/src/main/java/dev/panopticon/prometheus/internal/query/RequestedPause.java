@@ -14,7 +14,6 @@ final class RequestedPause {
   /** The server is asked again after this time, even if it has requested a longer pause. */
   private static final Duration MAX_PAUSE = Duration.ofMinutes(2);
 
-
   private long answers;
   private long endNanos;
   private String cause = "";

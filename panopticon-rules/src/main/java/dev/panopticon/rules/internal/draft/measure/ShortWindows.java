@@ -30,7 +30,6 @@ final class ShortWindows {
   /** Failed requests wait for one scrape, so that a dead store is seen before them. */
   private static final long DEFAULT_HOLD_SECONDS = 15;
 
-
   /** An outage must be reported quickly, even if the first alert then misses its cause. */
   private static final long MAX_HOLD_SECONDS = 45;
 

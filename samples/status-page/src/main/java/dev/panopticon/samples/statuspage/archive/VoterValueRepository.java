@@ -35,10 +35,8 @@ public final class VoterValueRepository {
 
   private static final Duration INCIDENT_MARGIN = Duration.ofMinutes(5);
 
-
   /** A value that stays the same is written only this often, which keeps the file small. */
   private static final Duration REPEATED_FOR = Duration.ofMinutes(1);
-
 
   /** The subject of the rows that only record a time. */
   private static final String TIMES = "*";
