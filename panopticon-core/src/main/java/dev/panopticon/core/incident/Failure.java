@@ -98,6 +98,8 @@ public record Failure(
    * @param wasMuted whether it was in maintenance when samples last showed it
    * @param passed for how long it was measured to pass before {@code changedAt}, since it last
    *     failed. A gap does not add to this time
+   * @param seenPercent the share of requests that failed when it was acknowledged, or else lately;
+   *     0 if that is not known
    */
   public record Course(
       Instant changedAt,
@@ -107,7 +109,8 @@ public record Failure(
       int percent,
       Instant improvedAt,
       boolean wasMuted,
-      Duration passed) {
+      Duration passed,
+      int seenPercent) {
 
     /** Creates the course of a failure that had not begun to pass before it got its state. */
     public Course(
@@ -126,7 +129,8 @@ public record Failure(
           percent,
           improvedAt,
           wasMuted,
-          Duration.ZERO);
+          Duration.ZERO,
+          0);
     }
   }
 

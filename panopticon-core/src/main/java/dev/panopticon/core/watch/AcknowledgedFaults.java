@@ -177,10 +177,10 @@ public final class AcknowledgedFaults {
 
   /**
    * Returns the ids of the acknowledged components that have a {@linkplain #exceeded new or worse
-   * fault}, or whose incident has paged since. Unlike a status, a round also shows that a partial
-   * failure has become total, or that one which came and went now lasts. Two things are not new:
-   * the restart of a component that fails entirely, and the return of a failure that had already
-   * come and gone twice.
+   * fault}, or whose incident has paged since. Unlike a status, a round also shows that far more
+   * requests fail, or that a failure which came and went now lasts. Three things are not new: the
+   * restart of a component that fails entirely, the return of a failure that had already come and
+   * gone twice, and a probe that comes and goes with acknowledged failed requests.
    */
   public List<String> exceededIn(Round round) {
     return byId.keySet().stream()
@@ -221,7 +221,12 @@ public final class AcknowledgedFaults {
         && (seen.hasNewFault(
                 now,
                 status,
-                check -> ignoredChecks.contains(check.id()) || known.isCovered(check, at))
+                check ->
+                    ignoredChecks.contains(check.id())
+                        || known.isCovered(check, at)
+                        || now.explainedBy().stream()
+                            .anyMatch(
+                                cause -> byId.containsKey(cause) && known.isProbeOf(cause, check)))
             || (seen.hasOutlastedItsCause(now) && !isSourceFailing(status)));
   }
 

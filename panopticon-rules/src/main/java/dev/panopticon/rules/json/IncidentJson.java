@@ -86,6 +86,9 @@ final class IncidentJson {
     if (!course.passed().isZero()) {
       json.writeStringProperty("passed", course.passed().toString());
     }
+    if (course.seenPercent() > 0) {
+      json.writeNumberProperty("seenPercent", course.seenPercent());
+    }
     json.writeEndObject();
     if (!failure.history().equals(Failure.History.NONE)) {
       write(json, failure.history());
@@ -176,7 +179,8 @@ final class IncidentJson {
         "percent",
         "improvedAt",
         "muted",
-        "passed");
+        "passed",
+        "seenPercent");
     JsonValue pause = json.get("longestPause");
     String text = pause.text();
     return new Failure.Course(
@@ -189,7 +193,8 @@ final class IncidentJson {
         json.get("muted").isTrue(),
         json.find("passed")
             .map(time -> time.make(() -> duration(time.text())))
-            .orElse(Duration.ZERO));
+            .orElse(Duration.ZERO),
+        json.find("seenPercent").map(JsonValue::count).orElse(0));
   }
 
   private static Duration duration(String text) {

@@ -192,7 +192,8 @@ public final class Incidents {
     if (!failure.isCritical()
         || !failure.isFailing()
         || failure.notice == Notice.WAITING
-        || round.isMuted(failure)) {
+        || round.isMuted(failure)
+        || notices.isProbeOfAcknowledgedFailures(failure)) {
       return;
     }
     TrackedIncident incident = Objects.requireNonNull(failure.incident);

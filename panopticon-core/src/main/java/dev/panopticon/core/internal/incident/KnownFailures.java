@@ -17,6 +17,9 @@ import java.util.stream.Stream;
 /** Promise 8: finds the failing checks that tell a person nothing new about a component. */
 public record KnownFailures(String component, List<Incident> incidents, ClusterStatus status) {
 
+  /** From this share of failed requests on, a probe fails several times in a row by chance. */
+  private static final int PROBED_PERCENT = 20;
+
   /** Returns whether a check must not end an acknowledgement, although it has changed since. */
   public boolean isCovered(Check check, Instant acknowledgedAt) {
     List<Failure> own = failures().filter(one -> one.place().check().equals(check.id())).toList();
@@ -28,9 +31,36 @@ public record KnownFailures(String component, List<Incident> incidents, ClusterS
                         && one.lasts()
                         && one.notice() == Failure.Notice.WAITING);
     return waitsForHoldTime
+        || isProbeOf(component, check)
         || isRestart(check)
         || onlyRecur(own, acknowledgedAt)
         || isOfPagedNodes(check);
+  }
+
+  /** Returns whether a check of this component only repeats the failed requests of a service. */
+  public boolean isProbeOf(String service, Check check) {
+    Instant failingSince =
+        failures()
+            .filter(one -> one.place().check().equals(check.id()))
+            .filter(one -> one.lasts() && one.state() != Failure.State.PASSING)
+            .map(one -> one.course().returnedAt())
+            .reduce(status.at(), Times::min);
+    return new KnownFailures(service, incidents, status).explainsProbe(check, failingSince);
+  }
+
+  /**
+   * Returns whether a check is a probe that comes and goes with the failed requests for which the
+   * component has paged. One that fails without a pause shows more than those.
+   */
+  boolean explainsProbe(Check check, Instant failingSince) {
+    return Signs.isBlackboxProbe(check)
+        && status.at().isBefore(failingSince.plus(Times.LASTING))
+        && failures()
+            .anyMatch(
+                one ->
+                    one.notice() == Failure.Notice.ANNOUNCED
+                        && one.state() == Failure.State.FAILING
+                        && one.course().seenPercent() >= PROBED_PERCENT);
   }
 
   /** The owner of a node is paged for it before its own checks have passed their hold times. */

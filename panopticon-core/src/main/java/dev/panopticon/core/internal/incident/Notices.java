@@ -1,5 +1,6 @@
 package dev.panopticon.core.internal.incident;
 
+import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.evidence.Kind;
@@ -11,6 +12,7 @@ import dev.panopticon.core.internal.incident.PagingOptions.Acknowledged;
 import dev.panopticon.core.rating.Rating;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -28,7 +30,9 @@ record Notices(
     if (round.isMuted(failure)) {
       return Notice.MUTED;
     }
-    if (!round.mayPage(failure) || round.isWithin(delay(failure), failure.since)) {
+    if (!round.mayPage(failure)
+        || round.isWithin(delay(failure), failure.since)
+        || isProbeOfAcknowledgedFailures(failure)) {
       return Notice.WAITING;
     }
     if (NodeOwners.isOfOwner(failure.place)) {
@@ -40,6 +44,35 @@ record Notices(
     return isRestart(failure) || (!round.options.withAffected() && isCovered(failure))
         ? Notice.COVERED
         : Notice.ANNOUNCED;
+  }
+
+  /**
+   * Returns whether a probe only repeats failed requests that a person of its team has
+   * acknowledged. A guessed link is enough only if there is no other address to confuse it with.
+   */
+  boolean isProbeOfAcknowledgedFailures(TrackedFailure failure) {
+    Place place = failure.place;
+    CheckStatus probe = round.check(place).orElse(null);
+    if (probe == null || !Signs.isBlackboxProbe(probe.check())) {
+      return false;
+    }
+    List<String> services = new ArrayList<>(blame.facts(place));
+    services.add(place.component());
+    if (probe.voters().size() == 1) {
+      services.addAll(blame.roots(place));
+    }
+    services.removeIf(id -> !round.hasTeamOf(id, place.component()));
+    for (TrackedIncident incident : incidents) {
+      for (String service : services) {
+        if (incident.alerts.containsKey(service)
+            && acknowledgements.since(incident, service).isPresent()
+            && new KnownFailures(service, List.of(incident.toIncident()), round.status)
+                .explainsProbe(probe.check(), failure.returnedAt)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /** The checks that fail soon after a page are a part of its alert anyway. */

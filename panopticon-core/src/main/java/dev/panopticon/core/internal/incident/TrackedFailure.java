@@ -30,6 +30,7 @@ final class TrackedFailure {
   boolean wasMuted;
   History history;
   Duration passed;
+  int seenPercent;
 
   /** Null until a new failure is grouped. */
   @Nullable TrackedIncident incident;
@@ -50,6 +51,7 @@ final class TrackedFailure {
     percent = course.percent();
     wasMuted = course.wasMuted();
     passed = course.passed();
+    seenPercent = course.seenPercent();
     history = Recurrence.recent(failure.history(), at);
     improvedAt = Times.min(course.improvedAt(), at);
   }
@@ -81,7 +83,15 @@ final class TrackedFailure {
         notice,
         state,
         new Course(
-            changedAt, returnedAt, returns, longestPause, percent, improvedAt, wasMuted, passed),
+            changedAt,
+            returnedAt,
+            returns,
+            longestPause,
+            percent,
+            improvedAt,
+            wasMuted,
+            passed,
+            seenPercent),
         history);
   }
 

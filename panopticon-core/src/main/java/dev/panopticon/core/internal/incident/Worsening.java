@@ -24,6 +24,9 @@ record Worsening(Observation round, Acknowledgements acknowledgements) {
   /** A failure is much worse if only this part of what still worked is left. */
   private static final double MUCH_LESS = 0.25;
 
+  /** An acknowledged share must double, and rise by at least these points, to be news. */
+  private static final int MIN_RISE = 25;
+
   /** Returns why a failure must page again, if it must. */
   Optional<Reason> reason(TrackedFailure failure, Instant pagedAt) {
     if (hasBecomeTotal(failure, pagedAt) || hasReturnedWorse(failure, pagedAt)) {
@@ -32,7 +35,12 @@ record Worsening(Observation round, Acknowledgements acknowledgements) {
     if (hasBecomeLasting(failure) && !round.isWithin(Times.UNREPORTED, pagedAt)) {
       return Optional.of(Reason.LASTING);
     }
-    return hasRelapsed(failure, pagedAt) ? Optional.of(Reason.RELAPSE) : Optional.empty();
+    if (hasRelapsed(failure, pagedAt)) {
+      return Optional.of(Reason.RELAPSE);
+    }
+    return hasOutgrownAcknowledgement(failure, pagedAt)
+        ? Optional.of(Reason.ACKNOWLEDGEMENT_ENDED)
+        : Optional.empty();
   }
 
   /** Notes what this round shows of a failure, so that the same change does not page twice. */
@@ -46,6 +54,12 @@ record Worsening(Observation round, Acknowledgements acknowledgements) {
     if (!round.isWithin(Times.LASTING, failure.returnedAt)) {
       failure.returns = 0;
       failure.longestPause = Duration.ZERO;
+    }
+    if (countsRequests(failure)
+        && (failure.seenPercent == 0
+            || isFilling(failure, pagedAt)
+            || !isAcknowledgedSince(pagedAt, failure))) {
+      failure.seenPercent = now;
     }
     if (known == 0 || isFilling(failure, pagedAt)) {
       failure.percent = Math.max(known, now);
@@ -116,6 +130,24 @@ record Worsening(Observation round, Acknowledgements acknowledgements) {
         && !isFilling(failure, pagedAt)
         && isMuchWorse(percent(failure), failure.percent)
         && (!wasJustTotal(failure) || isAcknowledgedSince(failure.improvedAt, failure));
+  }
+
+  /** A person who has acknowledged a few failed requests does not know of many. */
+  private boolean hasOutgrownAcknowledgement(TrackedFailure failure, Instant pagedAt) {
+    int seen = failure.seenPercent;
+    return seen > 0
+        && percent(failure) >= Math.max(2 * seen, seen + MIN_RISE)
+        && !isFilling(failure, pagedAt)
+        && isAcknowledgedSince(pagedAt, failure)
+        && !acknowledgements.expects(failure, Objects.requireNonNull(failure.incident));
+  }
+
+  private boolean countsRequests(TrackedFailure failure) {
+    return round
+        .check(failure.place)
+        .map(CheckStatus::check)
+        .filter(check -> Signs.countsFailures(check) && !Signs.readsProbes(check))
+        .isPresent();
   }
 
   private boolean wasJustTotal(TrackedFailure failure) {

@@ -100,12 +100,72 @@ class BadNightsTest {
           a long stop, all failed      | errors=1 8 ack:web web=1 15 web=0 5             | web
           a stop, some failed          | errors=0.2 8 web=1 2                            | web, web/2
           a stop with a full disk      | disk=1 8 web=1 2                                | web, web/2
+          far more than acknowledged   | errors=0.12 5 ack:web 5 errors=0.7 9            | web, web ACKNOWLEDGEMENT_ENDED
+          the same, in small steps     | errors=0.12 5 ack:web errors=0.22 2 errors=0.32 2 restart errors=0.42 2 | web, web ACKNOWLEDGEMENT_ENDED
+          more, acknowledged again     | errors=0.12 5 ack:web 2 errors=0.6 3 ack:web 9  | web, web ACKNOWLEDGEMENT_ENDED
+          more, and later all          | errors=0.12 5 ack:web 2 errors=0.6 3 ack:web 3 errors=1 3 | web, web ACKNOWLEDGEMENT_ENDED, web TOTAL
+          back to what had paged       | errors=0.6 5 errors=0.12 2 ack:web 2 errors=0.6 3 | web, web ACKNOWLEDGEMENT_ENDED
+          a little more                | errors=0.12 5 ack:web 2 errors=0.3 9            | web
+          the share varies             | errors=0.4 5 ack:web errors=0.2 2 errors=0.6 2 errors=0.2 2 errors=0.6 2 | web
+          more, then acknowledged      | errors=0.12 5 errors=0.6 2 ack:web 9            | web
+          a warning becomes an outage  | errors=0.08 5 ack:web 5 errors=0.7 9            | web
           """)
   void story_givesThesePages(String name, String script, String expected) {
     Night night = new Night(SHOP).play(script);
 
     assertThat(String.join(", ", night.reasons)).isEqualTo(expected);
     assertThat(night.ofPage).isEqualTo(night.ofLibrary);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          it comes and goes         | errors=0.4 3 ack:web PROBES PROBES restart PROBES | false
+          it had failed before      | errors=0.4 probe=1 3 ack:web probe=0 2 PROBES PROBES | false
+          it stays down             | errors=0.4 3 ack:web PROBES probe=1 6             | true
+          too few requests fail     | errors=0.12 3 ack:web 6 probe=1 2                 | true
+          the requests are repaired | errors=0.4 3 ack:web 6 errors=0 probe=1 3         | true
+          """)
+  void probeOfAnAcknowledgedService_pagesOnlyIfItShowsMore(
+      String name, String script, boolean pages) {
+    String check = "reachable: { query: probe_success, symptom: true, healthy: value == 1 }";
+    String withOwnProbe = RULES.replace("      disk:", "      " + check + "\n      disk:");
+    String[] halves = script.split(" ack:web ", -1);
+    for (String rules :
+        List.of(withOwnProbe, RULES + probe("hard", ""), RULES + probe("maybe", ""))) {
+      Night night = new Night(RuleFiles.parse("shop.yaml", rules, Map.of())).play(halves[0]);
+      night.ofPage.clear();
+      night.ofLibrary.clear();
+      // A further incident of a component ends its silence, which only the status page has.
+      night.hasSameAlerts = !pages;
+
+      night.play("ack:web " + halves[1]);
+
+      assertThat(!night.ofPage.isEmpty()).as(rules + night.ofPage).isEqualTo(pages);
+      assertThat(!night.ofLibrary.isEmpty()).as(rules + night.ofLibrary).isEqualTo(pages);
+    }
+  }
+
+  @Test
+  void probeOfAnotherTeam_pagesAlthoughTheServiceIsAcknowledged() {
+    Night night =
+        new Night(RuleFiles.parse("shop.yaml", RULES + probe("hard", "team: edge"), Map.of()))
+            .play("errors=0.4 3 ack:web 6 probe=1 2");
+
+    assertThat(night.ofPage).hasSize(2).isEqualTo(night.ofLibrary);
+  }
+
+  private static String probe(String link, String labels) {
+    return """
+          probes:
+            extends: classpath:blackbox.yaml
+            with: { probe_targets: 1 }
+            depends-on: { web: %s }
+            labels: { %s }
+        """
+        .formatted(link, labels);
   }
 
   @Test
@@ -190,6 +250,7 @@ class BadNightsTest {
     final List<String> reasons = new ArrayList<>();
     List<Map<String, String>> told = List.of();
     String lastMessage = "";
+    boolean hasSameAlerts = true;
     TrackerState state = TrackerState.empty();
     Instant now = Instant.parse("2026-01-01T00:00:00Z");
 
@@ -212,6 +273,7 @@ class BadNightsTest {
       String whole =
           script
               .replace("TWICE", "db=1 3 db=0 15 db=1 3 db=0 15")
+              .replace("PROBES", "probe=1 2 probe=0 1 probe=1 3 probe=0 9 probe=1 1.5 probe=0 4")
               .replace("FLAKY", "errors=1 2 errors=0 0.5 errors=1 2 errors=0 0.5 errors=1 2")
               .replace("ERRORS", "errors=0.07 1.5 errors=0.2 3 errors=0 15");
       for (String word : whole.split(" ", -1)) {
@@ -268,9 +330,11 @@ class BadNightsTest {
                   one.kind() == IncidentEvent.Kind.OPENED || one.kind() == IncidentEvent.Kind.WORSE)
           .forEach(this::receive);
       page.poll(rules, snapshot);
-      assertThat(alertsByIncident(page.incidents()))
-          .as("at %s of %s", now, played)
-          .isEqualTo(alertsByIncident(state.incidents()));
+      if (hasSameAlerts) {
+        assertThat(alertsByIncident(page.incidents()))
+            .as("at %s of %s", now, played)
+            .isEqualTo(alertsByIncident(state.incidents()));
+      }
       alertmanager.flush();
       storms.check(alertmanager.firing(), now);
       for (Map<String, String> alert : alertmanager.firing()) {
@@ -310,6 +374,9 @@ class BadNightsTest {
           new StringBuilder(
               "orders %s\nerrors %s\ndisk %s\n"
                   .formatted(value("db"), value("errors"), value("disk")));
+      String address = "{job=\"blackbox\",instance=\"https://shop.example.org\"} ";
+      text.append("up" + address + "1\nprobe_duration_seconds" + address + "0.1\n");
+      text.append("probe_success" + address + (1 - value("probe")) + "\n");
       for (Component component : rules.components()) {
         String job = component.id();
         for (int node = 1; node <= (job.equals("db") ? 3 : 1); node++) {
