@@ -96,7 +96,11 @@ public record KnownFailures(String component, List<Incident> incidents, ClusterS
 
   /** Returns whether an outage was acknowledged as one that comes and goes, and may still do so. */
   public boolean mayRecur(Instant acknowledgedAt) {
-    return failures().anyMatch(one -> Recurrence.isExpected(one, acknowledgedAt, status.at()));
+    return failures()
+        .anyMatch(
+            one ->
+                Recurrence.isExpected(one, acknowledgedAt, status.at())
+                    || Recurrence.isInSecondPause(one, acknowledgedAt));
   }
 
   /**

@@ -34,6 +34,15 @@ public final class Recurrence {
             || now.isBefore(failure.course().changedAt().plus(Times.RECURS_WITHIN)));
   }
 
+  /**
+   * Returns whether a failure was acknowledged after an outage that its history has yet to count.
+   */
+  static boolean isInSecondPause(Failure failure, Instant acknowledgedAt) {
+    return failure.state() == Failure.State.PASSING
+        && failure.history().briefOutages() == FLAPPING_RETURNS - 1
+        && !failure.course().changedAt().isAfter(acknowledgedAt);
+  }
+
   /** Returns a sentence about the earlier pages for some failures, or an empty string. */
   public static String sentence(List<Failure> failures) {
     return failures.stream()

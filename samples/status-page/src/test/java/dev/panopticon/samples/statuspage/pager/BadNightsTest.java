@@ -91,6 +91,7 @@ class BadNightsTest {
           renewed after a restart      | db=1 3 ack:db:5 1 restart 1 ack:db:10 8         | db
           the renewal runs out         | db=1 3 ack:db:5 1 restart 1 ack:db:10 12        | db, db ACKNOWLEDGEMENT_ENDED
           taken back in a pause        | TWICE db=1 3 ack:db db=0 5 restart 1 unack 5 db=1 3 | db, db, db, db
+          in its second pause          | db=1 2 db=0 1 db=1 2 db=0 1 ack:db 2 db=1 2     | db
           one good sample              | errors=1 3 ack:web errors=0 0.5 errors=1 5      | web
           a further instance           | db@1=1 db@2=1 3 ack:db db@1=0 db@3=1 3              | db, db ACKNOWLEDGEMENT_ENDED
           two restarts in vain         | broken=1 8 ledger=1 2 ledger=0 8 ledger=1 2 ledger=0 8 | ledger
@@ -213,9 +214,11 @@ class BadNightsTest {
               .ints(16, 0, words.size())
               .mapToObj(words::get)
               .collect(Collectors.joining(" "));
-      Night night = new Night(SHOP).play(script);
-
-      softly.assertThat(night.ofPage).as(script).isEqualTo(night.ofLibrary);
+      softly.check(
+          () -> {
+            Night night = new Night(SHOP).play(script);
+            assertThat(night.ofPage).as(script).isEqualTo(night.ofLibrary);
+          });
     }
     softly.assertAll();
   }
