@@ -130,7 +130,7 @@ record FailureStates(Observation round, Blame blame, Acknowledgements acknowledg
     Instant watchedSince = Times.max(incident.pagedAt, failure.returnedAt);
     boolean wasBrief =
         failure.component().equals(incident.cause)
-            && !failure.passingSince(round).isAfter(watchedSince.plus(longer.multipliedBy(2)));
+            && !failure.passingSince(round).isAfter(watchedSince.plus(Times.RESPONSE));
     return wasBrief ? longer : Times.min(hold, Times.TWO_SCRAPES);
   }
 

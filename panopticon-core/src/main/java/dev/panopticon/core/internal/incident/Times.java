@@ -35,6 +35,9 @@ final class Times {
   /** The time for which the shared group of a storm takes further outages. */
   static final Duration STORM = Duration.ofMinutes(5);
 
+  /** Nobody repairs a fault this soon after its page, so one that has ended may return. */
+  static final Duration RESPONSE = Duration.ofMinutes(2);
+
   /** Limits how long the possible return of a brief failure delays the news of its end. */
   static final Duration MAX_FIRST_PAUSE = Duration.ofSeconds(90);
 
