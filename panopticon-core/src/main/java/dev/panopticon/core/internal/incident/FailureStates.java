@@ -122,7 +122,7 @@ record FailureStates(Observation round, Blame blame, Acknowledgements acknowledg
     Duration hold = round.holdTime(failure.place);
     Duration longer = Times.min(Times.oneAndAHalf(hold), Times.MAX_FIRST_PAUSE);
     // A check without a hold time is meant to follow each sample.
-    if (failure.returns >= (hold.isZero() ? Recurrence.FLAPPING_RETURNS : 1)) {
+    if (hold.isZero() ? Recurrence.comesAndGoes(failure.returns) : failure.returns > 0) {
       return Times.min(Times.max(longer, Times.oneAndAHalf(failure.longestPause)), Times.MAX_PAUSE);
     }
     // An outage that ends before anybody could have repaired it is likely to return. A replica

@@ -82,7 +82,7 @@ public final class Incidents {
 
   /** Returns whether a failure keeps returning. */
   public static boolean isFlapping(Failure failure) {
-    return failure.lasts() && failure.course().returns() >= Recurrence.FLAPPING_RETURNS;
+    return failure.lasts() && Recurrence.comesAndGoes(failure.course().returns());
   }
 
   /** Returns whether a failure lasts, but passed when it was last measured. */

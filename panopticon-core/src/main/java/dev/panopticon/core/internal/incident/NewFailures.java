@@ -80,7 +80,7 @@ record NewFailures(
                         && one.isAt(place))
             .filter(one -> round.isWithin(blame.longestPause(place), one.changedAt))
             .filter(one -> !blame.areNodesBack(one.place))
-            .filter(one -> blame.hasSameCause(place, one) || comesAndGoes(place, one))
+            .filter(one -> blame.hasSameCause(place, one) || returnsUnderAnyCause(place, one))
             .reduce((first, later) -> later);
     boolean isFurtherTarget =
         lasting.stream().anyMatch(one -> one.isCritical() && one.incident != null);
@@ -157,7 +157,7 @@ record NewFailures(
    * A failure that has returned before is flapping under any cause. So is one that is back at once,
    * unless it is a symptom of another fault.
    */
-  private boolean comesAndGoes(Place place, TrackedFailure earlier) {
+  private boolean returnsUnderAnyCause(Place place, TrackedFailure earlier) {
     return earlier.returns > 0
         || (round.isWithin(Times.MAX_FIRST_PAUSE, earlier.changedAt)
             && !hasNewCause(place, earlier));

@@ -12,13 +12,38 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Keeps the {@link History} of a failure that comes and goes. */
+/** Decides whether a failure comes and goes, and keeps the {@link History} that tells it. */
 public final class Recurrence {
 
   /** A failure that has returned this often comes and goes. */
-  static final int FLAPPING_RETURNS = 2;
+  private static final int FLAPPING_RETURNS = 2;
 
   private Recurrence() {}
+
+  /** Returns whether a failure with this many returns comes and goes. */
+  static boolean comesAndGoes(int returns) {
+    return returns >= FLAPPING_RETURNS;
+  }
+
+  /** Returns whether a failure is back, but did not yet come and go before this return. */
+  static boolean isEarlyReturn(TrackedFailure failure) {
+    return failure.returns > 0 && !comesAndGoes(failure.returns - 1);
+  }
+
+  /** Returns whether a failure that came and went no longer pauses. */
+  static boolean hasBecomeLasting(TrackedFailure failure, Observation round) {
+    History history = failure.history;
+    boolean hasLostItsPauses =
+        failure.returns > FLAPPING_RETURNS
+            && history.briefOutages() >= failure.returns + FLAPPING_RETURNS;
+    if (hasLostItsPauses) {
+      return true;
+    }
+    return !round.isWithin(Times.LASTING, failure.returnedAt)
+        && (comesAndGoes(failure.returns)
+            || (history.recurringSince().isPresent()
+                && !round.isWithin(Times.oneAndAHalf(history.longest()), failure.returnedAt)));
+  }
 
   /**
    * Returns whether a failure had come and gone twice before an acknowledgement, and goes on doing

@@ -32,7 +32,7 @@ record Worsening(Observation round, Acknowledgements acknowledgements) {
     if (hasBecomeTotal(failure, pagedAt) || hasReturnedWorse(failure, pagedAt)) {
       return Optional.of(Reason.TOTAL);
     }
-    if (hasBecomeLasting(failure) && !round.isWithin(Times.UNREPORTED, pagedAt)) {
+    if (Recurrence.hasBecomeLasting(failure, round) && !round.isWithin(Times.UNREPORTED, pagedAt)) {
       return Optional.of(Reason.LASTING);
     }
     if (hasRelapsed(failure, pagedAt)) {
@@ -48,7 +48,9 @@ record Worsening(Observation round, Acknowledgements acknowledgements) {
     int known = failure.percent;
     int now = percent(failure);
     History history = failure.history;
-    if (history.briefOutages() == 0 || hasBecomeLasting(failure) || isWorseThanBefore(failure)) {
+    if (history.briefOutages() == 0
+        || Recurrence.hasBecomeLasting(failure, round)
+        || isWorseThanBefore(failure)) {
       failure.history = Recurrence.anew(history.pages(), Math.max(history.percent(), now));
     }
     if (!round.isWithin(Times.LASTING, failure.returnedAt)) {
@@ -71,21 +73,6 @@ record Worsening(Observation round, Acknowledgements acknowledgements) {
     } else if (wasJustTotal(failure) && known < TOTAL_PERCENT) {
       failure.percent = Math.min(known, now); // the share falls until its range is past the outage
     }
-  }
-
-  /** Returns whether a failure that came and went no longer pauses. */
-  private boolean hasBecomeLasting(TrackedFailure failure) {
-    History history = failure.history;
-    boolean hasLostItsPauses =
-        failure.returns > Recurrence.FLAPPING_RETURNS
-            && history.briefOutages() >= failure.returns + Recurrence.FLAPPING_RETURNS;
-    if (hasLostItsPauses) {
-      return true;
-    }
-    return !round.isWithin(Times.LASTING, failure.returnedAt)
-        && (failure.returns >= Recurrence.FLAPPING_RETURNS
-            || (history.recurringSince().isPresent()
-                && !round.isWithin(Times.oneAndAHalf(history.longest()), failure.returnedAt)));
   }
 
   /** An outage that only another replica has measured has no share to compare with. */
@@ -116,9 +103,7 @@ record Worsening(Observation round, Acknowledgements acknowledgements) {
             && !isAcknowledgedSince(failure.returnedAt, failure);
     return !acknowledgements.expects(failure, Objects.requireNonNull(failure.incident))
         && ((failure.returns == 1 && wasLong)
-            || (failure.returns > 0
-                && failure.returns <= Recurrence.FLAPPING_RETURNS
-                && wasAcknowledged));
+            || (Recurrence.isEarlyReturn(failure) && wasAcknowledged));
   }
 
   /**
