@@ -70,10 +70,13 @@ record Aftermath(TrackerState before, Cluster cluster, Instant at) {
         || (lacksRate(check) && hasReturned(component, range, rated));
   }
 
-  /** A gap postpones the start of a wait, but not that of its fault. */
+  /**
+   * A gap postpones the start of a wait, but not that of its fault. A range that fails in the round
+   * of the repair has counted something before it.
+   */
   private boolean hasWaitedSince(Instant end, Subject subject, CheckMemory memory) {
-    return memory.standing().values().stream().allMatch(end::isAfter)
-        || fault(subject).anyMatch(fault -> fault.since().isBefore(end));
+    return memory.standing().values().stream().noneMatch(end::isBefore)
+        || fault(subject).anyMatch(fault -> !fault.since().isAfter(end));
   }
 
   private Stream<Fault> fault(Subject check) {

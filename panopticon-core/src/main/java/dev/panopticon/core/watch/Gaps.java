@@ -99,7 +99,7 @@ final class Gaps {
   /**
    * Returns what to show after a gap, until the samples agree with the rating in effect. Once the
    * check was shown as unknown, or its {@code for} is over, the gap must not make it look better
-   * than its samples, nor bring back an outage that they no longer show.
+   * than its samples, nor bring back a fault that they no longer show.
    *
    * @param since the time since which no sample has confirmed the rating in effect
    */
@@ -112,15 +112,21 @@ final class Gaps {
     if (measured == inEffect || (!isWorse && times.better().isZero())) {
       return next;
     }
+    Instant measuredSince = next.memory().standing().getOrDefault(measured, at);
+    // A warning that outlasts its recover-for is held for a reason, which may last for hours.
+    boolean isKept =
+        inEffect == Rating.WARNING
+            && !isWorse
+            && HoldTimeFilter.hasLasted(times, inEffect, measured, measuredSince, at);
     boolean isDue =
-        last == Rating.UNKNOWN
+        (last == Rating.UNKNOWN && !isKept)
             || (isWorse && HoldTimeFilter.hasLasted(times, inEffect, measured, since, at));
     Rating shown =
         !isDue
             ? inEffect
             : isWorse
                 ? Rating.worst(inEffect, Rating.best(measured, Rating.UNKNOWN))
-                : Rating.best(inEffect, Rating.UNKNOWN);
+                : Rating.UNKNOWN;
     CheckStatus status =
         shown == inEffect
             ? next.status()
@@ -129,11 +135,7 @@ final class Gaps {
                 : raw.held(
                     shown,
                     shown == Rating.UNKNOWN ? Evidence.UNANSWERED : next.memory().evidence(),
-                    HoldTimeFilter.waiting(
-                        times,
-                        shown,
-                        measured,
-                        next.memory().standing().getOrDefault(measured, at)));
+                    HoldTimeFilter.waiting(times, shown, measured, measuredSince));
     CheckMemory memory = next.memory();
     return isWorse || shown != inEffect
         ? new HoldTimeFilter(status, memory.with(memory.origins(), Optional.of(since)))

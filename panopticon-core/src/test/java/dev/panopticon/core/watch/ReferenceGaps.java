@@ -68,7 +68,12 @@ final class ReferenceGaps {
         isWorse
             ? wasUnknown || isDoubtedFor(times.worse(), now)
             : wasUnknown && !times.better().isZero();
-    shown = isDue ? Stream.of(Rating.UNKNOWN, inEffect, latest).sorted().toList().get(1) : inEffect;
+    boolean isRecovering =
+        latest.isHealthy()
+            && inEffect == Rating.WARNING
+            && tracker.waited(Rating.HEALTHY, now.minus(cut)).compareTo(times.better()) < 0;
+    Rating between = Stream.of(Rating.UNKNOWN, inEffect, latest).sorted().toList().get(1);
+    shown = !isDue ? inEffect : isRecovering ? Rating.UNKNOWN : between;
     if (!isWorse && shown == inEffect) {
       doubtedSince = null;
     }
