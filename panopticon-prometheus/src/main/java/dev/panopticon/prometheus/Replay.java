@@ -1,5 +1,8 @@
 package dev.panopticon.prometheus;
 
+import dev.panopticon.prometheus.internal.adapt.StagedRange;
+import dev.panopticon.core.internal.plan.QueryPlan;
+import java.util.function.Predicate;
 import dev.panopticon.core.internal.plan.NoData;
 import dev.panopticon.core.internal.plan.QueryAges;
 import dev.panopticon.core.sample.Answer;
@@ -83,8 +86,31 @@ public final class Replay {
    */
   public Stream<Snapshot> snapshots(Collection<Query> queries) {
     Set<Query> distinct = new LinkedHashSet<>(List.copyOf(queries));
+    return stream(distinct, part -> explained(part, merged(part, distinct), distinct, any -> true));
+  }
+
+  /**
+   * Returns snapshots like {@link #snapshots}, but follows the plan of a cluster as a watch does:
+   * it skips the queries that cannot change a rating, and reads long ranges only now and then.
+   *
+   * <p><b>Internal:</b> public for the command line.
+   *
+   * @hidden
+   */
+  public Stream<Snapshot> plannedSnapshots(Collection<Query> plan) {
+    Set<Query> distinct = new LinkedHashSet<>(List.copyOf(plan));
+    QueryPlan stages = new QueryPlan(List.of(plan));
+    return stream(
+        distinct,
+        part -> {
+          StagedRange range = new StagedRange(stages, part, this::merged);
+          return explained(part, range.snapshots(distinct), distinct, range::isReadNow);
+        });
+  }
+
+  private Stream<Snapshot> stream(Set<Query> queries, Function<Steps, List<Snapshot>> parts) {
     return StreamSupport.stream(
-        Spliterators.spliteratorUnknownSize(new Reader(distinct), Spliterator.ORDERED),
+        Spliterators.spliteratorUnknownSize(new Reader(queries, parts), Spliterator.ORDERED),
         /* parallel= */ false);
   }
 
@@ -100,6 +126,7 @@ public final class Replay {
   /** Reads one part after the other, and repeats a snapshot without data until samples resume. */
   private final class Reader implements Iterator<Snapshot> {
     private final Set<Query> queries;
+    private final Function<Steps, List<Snapshot>> parts;
     private final EmptyTime emptyTime;
     private Iterator<Snapshot> part = Collections.emptyIterator();
 
@@ -109,7 +136,8 @@ public final class Replay {
     /** The last snapshot of that part, if it has no data and the next steps may have none too. */
     private Optional<Snapshot> withoutData = Optional.empty();
 
-    Reader(Set<Query> queries) {
+    Reader(Set<Query> queries, Function<Steps, List<Snapshot>> parts) {
+      this.parts = parts;
       this.queries = queries;
       this.emptyTime =
           new EmptyTime(queries, steps.step(), (query, at) -> oneStep(query, at).answer(query));
@@ -148,7 +176,7 @@ public final class Replay {
       if (empty > 0) {
         return repeat(LateSamples.asLasting(last.orElseThrow()), empty);
       }
-      List<Snapshot> snapshots = snapshots(steps.part(read, STEPS_A_REQUEST), queries);
+      List<Snapshot> snapshots = parts.apply(steps.part(read, STEPS_A_REQUEST));
       read += snapshots.size();
       withoutData =
           Optional.of(snapshots.get(snapshots.size() - 1))
@@ -174,14 +202,16 @@ public final class Replay {
     }
   }
 
-  private List<Snapshot> snapshots(Steps part, Set<Query> queries) {
+  /** Returns the snapshots of a part, with no data where the server had none. */
+  private List<Snapshot> explained(
+      Steps part, List<Snapshot> read, Set<Query> queries, Predicate<Query> isReadNow) {
     ReplayedGaps gaps =
         new ReplayedGaps(
             asked -> range(part, Function::apply, asked),
             (time, asked) -> at(time, Function::apply, asked).answers(),
             (time, asked) -> fetch.merge(at(time, fetch::replayed, asked), asked).answers());
     return new DataHistory(asked -> range(part, fetch::replayed, asked), new QueryAges())
-        .explain(gaps.revise(merged(part, queries), queries));
+        .explain(gaps.revise(read, queries), isReadNow);
   }
 
   private Snapshot at(Instant time, FailoverFetch.Plan plan, Set<Query> queries) {

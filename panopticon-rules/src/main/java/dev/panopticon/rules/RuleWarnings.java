@@ -81,16 +81,18 @@ final class RuleWarnings {
     return ofFiles.get();
   }
 
+  Optional<LoadedCluster> loaded() {
+    return Optional.ofNullable(parsed.get()).or(reader);
+  }
+
   private List<Problem> lint() {
-    return Optional.ofNullable(parsed.get())
-        .or(reader)
+    return loaded()
         .map(rules -> Lint.hidingFaults(rules, LocalDate.now(ZoneId.systemDefault())))
         .orElse(List.of());
   }
 
   List<Problem> ofSource(ClusterStatus status, SampleSource source) {
-    return Optional.ofNullable(parsed.get())
-        .or(reader)
+    return loaded()
         .filter(rules -> rules.fleet().isEmpty())
         .map(
             rules ->

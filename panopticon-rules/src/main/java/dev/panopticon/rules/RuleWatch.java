@@ -201,6 +201,21 @@ public final class RuleWatch implements AutoCloseable {
   }
 
   /**
+   * Returns the same as {@link #explain}, from the files as they were loaded if possible.
+   *
+   * <p><b>Internal:</b> public for the command line.
+   *
+   * @hidden
+   */
+  public EffectiveRules explainLoaded(SampleSource source) {
+    return rules()
+        .loaded()
+        .filter(rules -> rules.fleet().isEmpty())
+        .map(rules -> EffectiveRules.of(rules, source))
+        .orElseGet(() -> explain(source));
+  }
+
+  /**
    * Stops watching the files. {@link #cluster()} continues to return the last valid cluster. Does
    * not wait for a running listener to finish.
    */

@@ -31,6 +31,11 @@ public enum Age {
         .plus(refresh);
   }
 
+  /** Returns the time between two reads, or zero if a query is sent in each fetch. */
+  public Duration refresh() {
+    return refresh;
+  }
+
   /** Returns the age up to which an answer may stand in for a newer one. */
   public Duration limit() {
     return limit;

@@ -1,5 +1,6 @@
 package dev.panopticon.core.watch;
 
+import java.util.Optional;
 import static java.time.temporal.ChronoUnit.HOURS;
 
 import dev.panopticon.core.cluster.Cluster;
@@ -140,6 +141,11 @@ final class PastClusters {
   /** Returns the queries of the clusters of all steps. */
   Set<Query> queries() {
     return queries;
+  }
+
+  /** Returns the next step that has another cluster. */
+  Optional<Instant> changeAfter(Instant step) {
+    return Optional.ofNullable(since.higherKey(step));
   }
 
   Cluster at(Instant step) {

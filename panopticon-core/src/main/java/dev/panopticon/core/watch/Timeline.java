@@ -217,6 +217,24 @@ public final class Timeline {
     return builder.timeline();
   }
 
+  /**
+   * Builds a timeline of revised rounds with less work: while nothing changes, most checks are
+   * rated only once a minute. Each fault that outlasts its hold time is still found.
+   *
+   * @param past may follow the plan of the queries that it gets, and skip some of them
+   * @hidden
+   */
+  public static Timeline quickly(
+      Cluster rules,
+      LookBack.Past past,
+      BiFunction<Collection<Query>, Instant, Snapshot> single,
+      Instant first,
+      Instant last,
+      Duration step,
+      UnaryOperator<Round> reviser) {
+    return QuickReplay.of(rules, past, single, first, last, step, reviser);
+  }
+
   /** Returns the time of the first snapshot. */
   public Instant from() {
     return span.from();

@@ -104,12 +104,19 @@ final class TimelineBuilder {
         && before.incidents().equals(after.incidents());
   }
 
-  private void skip(Instant at) {
+  /** Returns the round that a snapshot would give, without adding it. */
+  Optional<Round> tried(Cluster cluster, Snapshot snapshot) {
+    return state.step(cluster, snapshot);
+  }
+
+  /** Adds a step that has the ratings of the one before it. */
+  void skip(Instant at) {
     reach(at);
     snapshots++;
   }
 
-  private void add(Round round) {
+  /** Adds a round that was {@linkplain #tried tried} since the last one was added. */
+  void add(Round round) {
     Instant at = round.status().at();
     reach(at);
     builders.values().forEach(builder -> builder.pass(seenSinceRound, unseenSinceRound));

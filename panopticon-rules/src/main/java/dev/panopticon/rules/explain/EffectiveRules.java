@@ -1,5 +1,6 @@
 package dev.panopticon.rules.explain;
 
+import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.rules.internal.discovery.Discoveries;
 import dev.panopticon.rules.lint.ExactBands;
@@ -66,13 +67,20 @@ public record EffectiveRules(String cluster, List<Setting> settings) {
    */
   public static Optional<EffectiveRules> of(
       Path clusterFile, Map<String, ?> parameters, SampleSource source, Problems problems) {
-    Map<String, ExactBands> bands = Lint.bands(clusterFile, parameters, new Problems());
     return Discoveries.loader(problems)
         .load(clusterFile, parameters)
-        .map(
-            loaded ->
-                new EffectiveRules(
-                    loaded.cluster().id(), DiscoveredSettings.of(loaded, bands, source)));
+        .map(loaded -> of(loaded, source));
+  }
+
+  /**
+   * Explains rules that have been loaded, with the members that a source has.
+   *
+   * @hidden
+   */
+  @SuppressWarnings("exports")
+  public static EffectiveRules of(LoadedCluster loaded, SampleSource source) {
+    Map<String, ExactBands> bands = Lint.bands(loaded, new Problems());
+    return new EffectiveRules(loaded.cluster().id(), DiscoveredSettings.of(loaded, bands, source));
   }
 
   /**

@@ -127,13 +127,23 @@ public final class Lint {
    */
   public static Map<String, ExactBands> bands(
       Path clusterFile, Map<String, ?> parameters, Problems problems) {
+    return Discoveries.loader(problems)
+        .load(clusterFile, parameters)
+        .map(loaded -> bands(loaded, problems))
+        .orElseGet(LinkedHashMap::new);
+  }
+
+  /**
+   * Returns the bands of rules that have been loaded.
+   *
+   * @hidden
+   */
+  @SuppressWarnings("exports")
+  public static Map<String, ExactBands> bands(LoadedCluster loaded, Problems problems) {
     Map<String, ExactBands> bands = new LinkedHashMap<>();
-    Optional<LoadedCluster> loaded = Discoveries.loader(problems).load(clusterFile, parameters);
-    if (loaded.isPresent()) {
-      // Nothing is reported here, so the date for suppressions does not matter.
-      for (LintedCheck check : LintedCluster.of(loaded.get(), LocalDate.EPOCH, problems).checks()) {
-        check.numberLine().ifPresent(line -> bands.put(check.path(), line.bands()));
-      }
+    // Nothing is reported here, so the date for suppressions does not matter.
+    for (LintedCheck check : LintedCluster.of(loaded, LocalDate.EPOCH, problems).checks()) {
+      check.numberLine().ifPresent(line -> bands.put(check.path(), line.bands()));
     }
     return bands;
   }

@@ -143,7 +143,7 @@ final class ChangeReader {
 
   /** Returns the samples after all changes that these keys make. */
   TestSamples change(MappingReader test) {
-    return change(test, TestSeries.START);
+    return change(test, changed.series().map(TestSeries::start).orElse(TestSeries.START));
   }
 
   /** Returns the samples after all changes of a step. Series keep their earlier values. */

@@ -93,6 +93,33 @@ record ExpectationReader(Cluster cluster, Problems problems) {
     }
   }
 
+  /** Reads the components that a test rates. */
+  TestedComponents testedComponents(MappingReader test) {
+    List<String> known = cluster.components().stream().map(Component::id).toList();
+    List<String> ids = new ArrayList<>();
+    for (Scalar name : test.scalars(TestedComponents.KEY)) {
+      String id = name.text().strip();
+      if (known.contains(id) || unknown("component", id, "", known, name.place())) {
+        ids.add(id);
+      }
+    }
+    return new TestedComponents(ids);
+  }
+
+  /** Reports expectations about components that a test does not rate. */
+  void requireTested(Expectation expected, TestedComponents only) {
+    for (PathRating rating : expected.ratings()) {
+      String id = rating.parts()[0];
+      if (!id.equals(Expectation.CLUSTER) && !only.contains(id)) {
+        problems.add(
+            Code.CONFLICT,
+            rating.part(0),
+            "this test does not rate '%s': add it to 'only', or remove this expectation"
+                .formatted(id));
+      }
+    }
+  }
+
   private Optional<List<String>> causes(MappingReader test, String key) {
     return test.has(key)
         ? Optional.of(test.scalars(key).stream().map(this::cause).toList())

@@ -62,6 +62,7 @@ public final class RuleTest {
       Map<String, Entry> parameters,
       TestSamples given,
       Map<String, Rating> assumed,
+      TestedComponents only,
       Optional<PackChanges> packs) {
     Setup {
       parameters = Map.copyOf(parameters);
@@ -342,7 +343,8 @@ public final class RuleTest {
    *
    * @param snapshots the answers at each step
    */
-  List<ClusterStatus> statuses(Cluster cluster, List<Snapshot> snapshots) {
+  List<ClusterStatus> statuses(Cluster whole, List<Snapshot> snapshots) {
+    Cluster cluster = setup.only().in(whole);
     if (snapshots.size() == 1) {
       ClusterStatus status = cluster.evaluate(snapshots.get(0));
       Change[] assumptions =

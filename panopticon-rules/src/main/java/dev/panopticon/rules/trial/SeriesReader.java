@@ -1,5 +1,7 @@
 package dev.panopticon.rules.trial;
 
+import dev.panopticon.core.internal.text.Instants;
+import java.time.temporal.ChronoUnit;
 import dev.panopticon.core.internal.engine.SeriesNotation;
 import dev.panopticon.core.internal.engine.SeriesNotation.Point;
 import dev.panopticon.core.internal.text.Durations;
@@ -33,6 +35,7 @@ import java.util.stream.Stream;
 final class SeriesReader {
   static final String SERIES = "series";
   private static final String INTERVAL = "interval";
+  private static final String RECORDED = "recorded";
 
   /** The most values that a file may write. */
   private static final int MAX_VALUES_IN_FILE = 5_000_000;
@@ -41,9 +44,11 @@ final class SeriesReader {
   private static final int MAX_VALUES_IN_TEST = 2_000_000;
 
   private static final Duration MAX_INTERVAL = Duration.ofDays(365);
+  private static final Instant MAX_START = Instant.parse("9999-01-01T00:00:00Z");
 
   private final boolean hasSharedSeries;
   private final Duration sharedInterval;
+  private final Instant start;
   private final Map<Labels, List<Point>> shared = new LinkedHashMap<>();
   private final List<Scalar> sharedKeys;
   private int values;
@@ -53,7 +58,27 @@ final class SeriesReader {
     hasSharedSeries = file.has(SERIES);
     sharedInterval = interval(file, problems).orElse(Duration.ofMinutes(1));
     read(file, List.of(), shared, problems);
-    sharedKeys = file.section(SERIES).stream().map(Entry::key).toList();
+    start = start(file).orElse(TestSeries.START);
+    // Recorded series cannot be misspelt, and must outlast the checks that read them.
+    sharedKeys =
+        file.has(RECORDED) ? List.of() : file.section(SERIES).stream().map(Entry::key).toList();
+  }
+
+  private static Optional<Instant> start(MappingReader file) {
+    Optional<String> text = file.scalar(RECORDED).map(one -> one.text().strip());
+    Optional<Instant> start =
+        text.flatMap(Instants::parse)
+            .filter(time -> !time.isBefore(Instant.EPOCH) && time.isBefore(MAX_START))
+            .map(time -> time.truncatedTo(ChronoUnit.MILLIS));
+    if (text.isPresent() && start.isEmpty()) {
+      file.report(
+          Code.VALUE,
+          RECORDED,
+          "'recorded' must be a time like 2026-11-24T07:00:00Z, was '%s'".formatted(text.get()));
+    } else if (text.isPresent() && !file.has(SERIES)) {
+      file.report(Code.CONFLICT, RECORDED, "'recorded' has no effect in a file without 'series'");
+    }
+    return start;
   }
 
   /** Reports the series of the file that no test reads. Parameters can change the queries. */
@@ -109,7 +134,7 @@ final class SeriesReader {
       series.putIfAbsent(
           sample.labels(), Collections.nCopies((int) length, new Point.Value(sample.value())));
     }
-    return Optional.of(new TestSeries(interval, series, (int) length));
+    return Optional.of(new TestSeries(start, interval, series, (int) length));
   }
 
   /** Gives each entry's values to the inherited series that it selects, or else to a new one. */
@@ -169,7 +194,7 @@ final class SeriesReader {
     String message =
         "the values of %s stop at %s, but the test is rated at %s: write more values, or end them"
             + " with 'stale' or '_' if the series is meant to stop";
-    String time = Durations.printSetting(Duration.between(TestSeries.START, rated));
+    String time = Durations.printSetting(Duration.between(all.start(), rated));
     return all.labels().stream()
         .flatMap(
             series ->

@@ -23,7 +23,7 @@ final class StepReader {
   /** The number of rounds from then until the next step. */
   private static final int SPARSE_ROUNDS = 60;
 
-  private static final int MAX_ROUNDS = 5000;
+  static final int MAX_ROUNDS = 5000;
 
   private final ChangeReader.Rules rules;
   private final TestSamples start;

@@ -294,7 +294,7 @@ final class TestFileReader {
           name.text(),
           file,
           name.place(),
-          new RuleTest.Setup(rules, Map.of(), nothing, Map.of(), Optional.empty()),
+          new RuleTest.Setup(rules, Map.of(), nothing, Map.of(), TestedComponents.ALL, Optional.empty()),
           List.of(),
           found.sorted());
     }
@@ -321,11 +321,12 @@ final class TestFileReader {
         files.discoveredIn(
             new MemberSource(before.source(), answers, files.written(), ofDiscovery));
     if (series.isPresent() && keys.has("steps")) {
-      before = before.at(TestSeries.START); // members are discovered at the end
+      before = before.at(series.get().start()); // members are discovered at the end
     }
     Optional<Cluster> cluster = rules.load(parameters, found);
     List<Step> steps = List.of();
     Map<String, Rating> assumed = Map.of();
+    TestedComponents only = TestedComponents.ALL;
     Optional<PackChanges> packs = cluster.map(loaded -> rules.packChanges(parameters));
     if (cluster.isPresent() && given.isPresent()) {
       ChangeReader.Rules asking =
@@ -341,16 +342,18 @@ final class TestFileReader {
       }
       ExpectationReader reader = new ExpectationReader(cluster.get(), found);
       assumed = reader.assumptions(keys);
+      only = reader.testedComponents(keys);
       steps = steps(name, keys, asking, before, found);
       for (Step step : steps) {
         reader.requireRated(step.expectation(), assumed.keySet());
+        reader.requireTested(step.expectation(), only);
       }
     }
     return new RuleTest(
         name.text(),
         file,
         name.place(),
-        new RuleTest.Setup(rules, parameters, before, assumed, packs),
+        new RuleTest.Setup(rules, parameters, before, assumed, only, packs),
         steps,
         found.sorted());
   }

@@ -1,5 +1,6 @@
 package dev.panopticon.core.internal.engine;
 
+import java.util.StringJoiner;
 import dev.panopticon.core.internal.promql.Matcher;
 import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlException;
@@ -15,7 +16,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Reads series in the notation of promtool's rule tests.
+ * Reads and prints series in the notation of promtool's rule tests.
  *
  * <table>
  *   <caption>Values</caption>
@@ -29,6 +30,9 @@ import java.util.regex.Pattern;
 public final class SeriesNotation {
   /** The most points that one series may have. */
   public static final int MAX_POINTS = 100_000;
+
+  /** Whole numbers up to this stay exact when they are added for all points of a series. */
+  private static final double MAX_WHOLE = 4e10;
 
   private static final String NUMBER = "(?:(?:\\d++\\.?\\d*+|\\.\\d++)(?:e[+-]?\\d++)?|inf|nan)";
   private static final Pattern TERM =
@@ -115,6 +119,57 @@ public final class SeriesNotation {
       }
     }
     return Collections.unmodifiableList(points);
+  }
+
+  /** Returns the shortest terms that {@link #points} reads as exactly these points. */
+  public static String print(List<Point> points) {
+    StringJoiner terms = new StringJoiner(" ");
+    int next = 0;
+    while (next < points.size()) {
+      List<Point> rest = points.subList(next, points.size());
+      int count = 1;
+      if (rest.get(0) instanceof Point.Value first) {
+        double step = wholeStep(rest);
+        while (count < rest.size()
+            && rest.get(count).equals(new Point.Value(first.value() + count * step))) {
+          count++;
+        }
+        count = step != 0 && count < 3 ? 1 : count;
+        String change = step == 0 ? "" : (step > 0 ? "+" : "") + print(step);
+        terms.add(print(first.value()) + (count == 1 ? "" : change + "x" + (count - 1)));
+      } else if (rest.get(0) == Point.Gap.MISSING) {
+        while (count < rest.size() && rest.get(count) == Point.Gap.MISSING) {
+          count++;
+        }
+        terms.add(count == 1 ? "_" : "_x" + count);
+      } else {
+        terms.add("stale");
+      }
+      next += count;
+    }
+    return terms.toString();
+  }
+
+  /** Returns the change between the first two values if both are whole, which add up exactly. */
+  private static double wholeStep(List<Point> points) {
+    return points.size() > 1
+            && points.get(0) instanceof Point.Value first
+            && points.get(1) instanceof Point.Value second
+            && isWhole(first.value())
+            && isWhole(second.value())
+        ? second.value() - first.value()
+        : 0;
+  }
+
+  private static boolean isWhole(double value) {
+    return Math.abs(value) < MAX_WHOLE && Double.compare(value, (double) (long) value) == 0;
+  }
+
+  private static String print(double value) {
+    if (Double.isInfinite(value)) {
+      return value > 0 ? "Inf" : "-Inf";
+    }
+    return isWhole(value) ? Long.toString((long) value) : Double.toString(value);
   }
 
   private static void expand(String term, List<Point> points) {

@@ -34,13 +34,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The series of a test, on which its queries run. As in promtool, they start at the epoch.
+ * The series of a test, on which its queries run. As in promtool, they start at the epoch,
+ * unless they were recorded.
  * Immutable and thread-safe.
  */
 public final class TestSeries {
-  /** The time of the first scrape. */
+  /** The time of the first scrape, unless another one is given. */
   public static final Instant START = Instant.EPOCH;
 
+  private final Instant start;
   private final Duration interval;
   private final Map<Labels, List<Point>> written;
 
@@ -68,17 +70,33 @@ public final class TestSeries {
 
   /** Creates series that are scraped a number of times. */
   public TestSeries(Duration interval, Map<Labels, List<Point>> written, int length) {
-    this(interval, written, length, List.of());
+    this(START, interval, written, length);
+  }
+
+  /** Creates series whose first scrape is at some time. */
+  public TestSeries(
+      Instant start, Duration interval, Map<Labels, List<Point>> written, int length) {
+    this(start, interval, written, length, List.of());
   }
 
   private TestSeries(
-      Duration interval, Map<Labels, List<Point>> written, int length, List<Edit> edits) {
+      Instant start, Duration interval, Map<Labels, List<Point>> written, int length, List<Edit> edits) {
+    this.start = start;
     this.interval = interval;
     this.written = written;
     this.length = length;
     this.edits = edits;
     List<Sample> oneOfEach = written.keySet().stream().map(series -> Sample.of(series, 1)).toList();
     this.replicas = RecordedSamples.of(oneOfEach, START).fetch(List.of()).replicas();
+  }
+
+  /** Returns the time of the first scrape. */
+  public Instant start() {
+    return start;
+  }
+
+  private long millisAt(Instant time) {
+    return time.toEpochMilli() - start.toEpochMilli();
   }
 
   /** Returns the time between two scrapes. */
@@ -88,7 +106,7 @@ public final class TestSeries {
 
   /** Returns the time of the last scrape. */
   public Instant end() {
-    return START.plus(interval.multipliedBy(length - 1L));
+    return start.plus(interval.multipliedBy(length - 1L));
   }
 
   /** Returns the labels of each series. */
@@ -98,7 +116,7 @@ public final class TestSeries {
 
   /** Returns whether a time is that of a scrape. */
   public boolean isScrapedAt(Instant time) {
-    return time.toEpochMilli() % interval.toMillis() == 0;
+    return millisAt(time) % interval.toMillis() == 0;
   }
 
   /** Returns whether a series has a value at the time of a scrape. */
@@ -120,14 +138,14 @@ public final class TestSeries {
   }
 
   private int scrape(Instant time) {
-    return (int) Math.min(length, time.toEpochMilli() / interval.toMillis());
+    return (int) Math.min(length, millisAt(time) / interval.toMillis());
   }
 
   /** Returns these series with one more, which has no values yet. */
   public TestSeries with(Labels series) {
     Map<Labels, List<Point>> more = new LinkedHashMap<>(written);
     more.putIfAbsent(series, List.of());
-    return new TestSeries(interval, more, length, edits);
+    return new TestSeries(start, interval, more, length, edits);
   }
 
   /** Returns these series with the same point in some of them, from the time of a scrape on. */
@@ -138,7 +156,7 @@ public final class TestSeries {
             scrape(from),
             point);
     return new TestSeries(
-        interval, written, length, Stream.concat(edits.stream(), Stream.of(edit)).toList());
+        start, interval, written, length, Stream.concat(edits.stream(), Stream.of(edit)).toList());
   }
 
   /** Runs queries at a point in time. */
@@ -157,12 +175,12 @@ public final class TestSeries {
    * may fall back on the longest one.
    */
   private Optional<Answer> unobserved(Query query, Instant at) {
-    long previousScrape = (at.toEpochMilli() / interval.toMillis() - 1) * interval.toMillis();
+    long previousScrape = (millisAt(at) / interval.toMillis() - 1) * interval.toMillis();
     QueryFacts facts = QueryFacts.of(query.text());
     return facts.ranges().stream()
         .max(Duration::compareTo)
         .filter(
-            range -> previousScrape < 0 || previousScrape <= at.toEpochMilli() - range.toMillis())
+            range -> previousScrape < 0 || previousScrape <= millisAt(at) - range.toMillis())
         .filter(
             range ->
                 facts.uses(
@@ -200,7 +218,7 @@ public final class TestSeries {
     if (filled == null) {
       filled = new SeriesStore();
       for (Labels series : written.keySet()) {
-        SeriesNotation.addTo(filled, LabelSet.of(series.asMap()), points(series), START, interval);
+        SeriesNotation.addTo(filled, LabelSet.of(series.asMap()), points(series), start, interval);
       }
       store = new SoftReference<>(filled);
     }

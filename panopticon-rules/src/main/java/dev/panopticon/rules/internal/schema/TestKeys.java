@@ -25,6 +25,13 @@ final class TestKeys {
     keys.addAll(samples());
     keys.add(
         Key.optional(
+            "recorded",
+            Notation.TEXT,
+            "The time of the first values, such as `2026-11-24T07:00:00Z`, if the `series` were "
+                + "copied from a server. The tests then start at this time instead of 1970, and "
+                + "the file may have series that no query reads."));
+    keys.add(
+        Key.optional(
             "answer",
             Named.of(Notation.ANY_NAME, Notation.TEXT),
             "Results of computed queries for all tests of the file. The `answer` of a test "
@@ -45,6 +52,11 @@ final class TestKeys {
             "parameters",
             Named.of(Notation.PARAMETER_NAME, ClusterKeys.given()),
             "Parameter values for this test."));
+    keys.add(
+        Key.optional(
+            "only",
+            new Many(Notation.TEXT, 1, true),
+            "The components to rate. The checks of all others do not run, and need no samples."));
     keys.add(
         Key.optional(
             "rating",

@@ -34,13 +34,11 @@ final class SiteHistory {
   private static final int CALLEES = 3;
   private static final int SCRAPES_PER_HOUR = 3_600_000 / ChunkFile.STEP_MILLIS;
 
-  /** The index of the current scrape. It is in the middle of a chunk, as it is on average. */
-  private static final int NOW = 26 * SCRAPES_PER_HOUR + ChunkFile.SAMPLES_PER_CHUNK / 2;
+  /** The site's usual past, after which an outage begins. */
+  private static final Course ONE_DAY = new Course(26, false);
 
-  private static final int OUTAGE_START =
-      NOW + (int) (UNTIL_OUTAGE.toMillis() / ChunkFile.STEP_MILLIS);
-  private static final int RECENT_BLOCK_START = 24 * SCRAPES_PER_HOUR;
-  private static final int END = 27 * SCRAPES_PER_HOUR;
+  /** In a replay of a week, the ranges that look back a week need another one before it. */
+  private static final Course TWO_WEEKS = new Course(15 * 24, true);
 
   private static final String JVM_GAUGES =
       """
@@ -111,11 +109,39 @@ final class SiteHistory {
       """;
 
   private final Instrumentation kind;
+  private final Course course;
   private final Set<String> failing;
   private final List<String> clusters;
   private final List<Series> series = new ArrayList<>();
   private final Map<Curve, double[]> values = new HashMap<>();
   private final Map<String, Label> labels = new HashMap<>();
+
+  /**
+   * The length of the past, and its outages. Scrapes are counted from its start.
+   *
+   * @param hasDailyOutages whether an outage of ten minutes has begun every 24 hours, the last one
+   *     three hours ago
+   */
+  private record Course(int hours, boolean hasDailyOutages) {
+    /** The current scrape is in the middle of a chunk, as it is on average. */
+    int now() {
+      return hours * SCRAPES_PER_HOUR + ChunkFile.SAMPLES_PER_CHUNK / 2;
+    }
+
+    int recentBlockStart() {
+      return (hours - 2) * SCRAPES_PER_HOUR;
+    }
+
+    int end() {
+      return (hours + 1) * SCRAPES_PER_HOUR;
+    }
+
+    boolean isOutage(int scrape) {
+      int sinceDaily = Math.floorMod(scrape - now() + 3 * SCRAPES_PER_HOUR, 24 * SCRAPES_PER_HOUR);
+      return scrape >= now() + UNTIL_OUTAGE.toMillis() / ChunkFile.STEP_MILLIS
+          || (hasDailyOutages && sinceDaily < SCRAPES_PER_HOUR / 6);
+    }
+  }
 
   /** A value that grows by {@code size} for each event. Events come at a rate per second. */
   private record Curve(double first, double size, double usualRate, double outageRate) {
@@ -123,12 +149,12 @@ final class SiteHistory {
       return new Curve(0, 1, rate, rate);
     }
 
-    double[] values() {
+    double[] values(Course course) {
       Random random = new Random(Double.hashCode(usualRate));
-      double[] values = new double[END];
+      double[] values = new double[course.end()];
       long events = 0;
-      for (int i = 0; i < END; i++) {
-        double mean = (i < OUTAGE_START ? usualRate : outageRate) * ChunkFile.STEP_MILLIS / 1_000;
+      for (int i = 0; i < values.length; i++) {
+        double mean = (course.isOutage(i) ? outageRate : usualRate) * ChunkFile.STEP_MILLIS / 1_000;
         events += (long) (mean * random.nextDouble(0.8, 1.2) + random.nextDouble());
         values[i] = first + size * (double) events;
       }
@@ -137,11 +163,12 @@ final class SiteHistory {
   }
 
   SiteHistory(Instrumentation kind, int services) {
-    this(kind, services, false, List.of());
+    this(kind, services, false, List.of(), ONE_DAY);
   }
 
   private SiteHistory(
-      Instrumentation kind, int services, boolean isOnKubernetes, List<String> clusters) {
+      Instrumentation kind, int services, boolean isOnKubernetes, List<String> clusters, Course course) {
+    this.course = course;
     this.clusters = clusters;
     this.kind = kind;
     this.failing = failingJobs(services);
@@ -172,7 +199,17 @@ final class SiteHistory {
 
   /** Returns a copy of that site for each of these clusters, if there are any. */
   static SiteHistory onKubernetes(Instrumentation kind, int services, List<String> clusters) {
-    SiteHistory site = new SiteHistory(kind, services, true, clusters);
+    return onKubernetes(kind, services, clusters, ONE_DAY);
+  }
+
+  /** Returns that site with 15 days of samples, and an outage of ten minutes on each of them. */
+  static SiteHistory twoWeeksOnKubernetes(Instrumentation kind, int services) {
+    return onKubernetes(kind, services, List.of(), TWO_WEEKS);
+  }
+
+  private static SiteHistory onKubernetes(
+      Instrumentation kind, int services, List<String> clusters, Course course) {
+    SiteHistory site = new SiteHistory(kind, services, true, clusters, course);
     site.addGauges("up 1\nkube_namespace_created 1.6e9", STATE_METRICS);
     site.addGauges(
         "up 1\naggregator_unavailable_apiservice,name=v1.apps 0", "job=apiserver,instance=api:443");
@@ -213,12 +250,12 @@ final class SiteHistory {
   /** Starts the {@code prometheus} on the path with these series. */
   ServerProcess serve(Path folder, Instant now) throws IOException {
     Path data = folder.resolve("data");
-    long startMillis = now.toEpochMilli() - (long) NOW * ChunkFile.STEP_MILLIS;
-    StorageBlock.write(data, series, startMillis, 0, RECENT_BLOCK_START);
-    StorageBlock.write(data, series, startMillis, RECENT_BLOCK_START, END);
+    long startMillis = now.toEpochMilli() - (long) course.now() * ChunkFile.STEP_MILLIS;
+    StorageBlock.write(data, series, startMillis, 0, course.recentBlockStart());
+    StorageBlock.write(data, series, startMillis, course.recentBlockStart(), course.end());
     String noCompaction = "--storage.tsdb.max-block-duration=2h";
     return ServerProcess.startPrometheus(
-        ExportCost.program("prometheus"), "", folder, ServerProcess.freePort(), noCompaction);
+        ExportCost.program("prometheus"), "", folder, ServerProcess.freePort(), noCompaction, "--storage.tsdb.retention.time=30d");
   }
 
   private void addInstance(String target, int service, int services) {
@@ -288,7 +325,7 @@ final class SiteHistory {
     Stream<Label> all =
         Stream.of(("__name__=" + metric + "," + own).split(",", -1))
             .map(pair -> labels.computeIfAbsent(pair, SiteHistory::label));
-    series.add(new Series(all, values.computeIfAbsent(curve, Curve::values)));
+    series.add(new Series(all, values.computeIfAbsent(curve, one -> one.values(course))));
   }
 
   private static Label label(String pair) {

@@ -69,7 +69,7 @@ public final class ReloadedRules implements AutoCloseable {
    */
   public EffectiveRules explain(int place, SampleSource source) {
     try {
-      return rated.get(place).explain(source);
+      return rated.get(place).explainLoaded(source);
     } catch (RuleFilesException bad) {
       throw RuleProblems.toException(bad.problems());
     }

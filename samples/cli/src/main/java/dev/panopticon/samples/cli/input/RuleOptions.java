@@ -91,6 +91,16 @@ public final class RuleOptions {
     }
   }
 
+  /** Returns the cluster files. */
+  public List<Path> files() {
+    return root.apply(files);
+  }
+
+  /** Returns the values of {@code --set}. */
+  public Map<String, String> parameters() {
+    return parameters.values();
+  }
+
   /** Returns the number of cluster files. */
   public int count() {
     return files.size();

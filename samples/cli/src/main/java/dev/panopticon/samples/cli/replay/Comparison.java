@@ -1,5 +1,6 @@
 package dev.panopticon.samples.cli.replay;
 
+import java.util.stream.Collectors;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.internal.lazy.Memoized;
 import dev.panopticon.core.sample.Labels;
@@ -41,7 +42,12 @@ record Comparison(List<Theirs> alerts, List<Ours> incidents, Optional<String> fa
   record Theirs(
       TeamAlert alert, Optional<AlertSubject> subject, Outcome outcome, List<String> openPages) {
     boolean isMissed() {
-      return alert.isCritical() && outcome != Outcome.COVERED && outcome != Outcome.UNKNOWN_SUBJECT;
+      return isComparedPage() && outcome != Outcome.COVERED && outcome != Outcome.UNKNOWN_SUBJECT;
+    }
+
+    /** Returns whether it is critical, and does not fire all the time like a dead man's switch. */
+    boolean isComparedPage() {
+      return alert.isCritical() && outcome != Outcome.ALWAYS_FIRING;
     }
 
     private boolean isCoveredBy(ReplayedIncident incident) {
@@ -61,27 +67,35 @@ record Comparison(List<Theirs> alerts, List<Ours> incidents, Optional<String> fa
       Optional<Duration> lead,
       boolean isOnlyOurs) {}
 
-  /** Compares a period, given its first and last step. */
+  /** Compares the period of a replay. */
   static Comparison of(
       List<ReplayedIncident> incidents,
       TeamAlerts team,
       Collection<Component> components,
-      Instant first,
-      Instant last) {
+      ObservedTime observed) {
+    Instant first = observed.first();
+    Map<Labels, Boolean> constant =
+        team.alerts().stream()
+            .collect(
+                Collectors.groupingBy(
+                    TeamAlert::labels,
+                    Collectors.collectingAndThen(Collectors.toList(), observed::isFilledBy)));
     Supplier<AlertSubjects> subjects = new Memoized<>(() -> new AlertSubjects(components));
     Map<Labels, Optional<AlertSubject>> found = new HashMap<>();
     List<Theirs> theirs = new ArrayList<>();
     for (TeamAlert alert : team.alerts()) {
       Optional<AlertSubject> subject = found.computeIfAbsent(alert.labels(), subjects.get()::of);
       List<ReplayedIncident> open = incidents.stream().filter(one -> one.overlaps(alert)).toList();
-      boolean isConstant = !alert.from().isAfter(first) && !alert.to().isBefore(last);
+      Outcome outcome = outcome(alert, subject, open);
+      // A short replay can lie within a real outage, for which we have paged too.
+      boolean isConstant =
+          constant.getOrDefault(alert.labels(), false)
+              && !(alert.isCritical() && outcome == Outcome.COVERED);
       theirs.add(
           new Theirs(
               alert,
               subject,
-              isConstant && !alert.isCritical()
-                  ? Outcome.ALWAYS_FIRING
-                  : outcome(alert, subject, open),
+              isConstant ? Outcome.ALWAYS_FIRING : outcome,
               open.stream()
                   .filter(one -> one.pagedAt().isPresent())
                   .map(ReplayedIncident::cause)
@@ -91,7 +105,7 @@ record Comparison(List<Theirs> alerts, List<Ours> incidents, Optional<String> fa
     boolean isKnown = team.failure().isEmpty() && !theirs.isEmpty();
     List<Ours> ours = new ArrayList<>();
     for (ReplayedIncident incident : incidents) {
-      // A standing warning says nothing about an incident that begins later.
+      // An alert that always fires says nothing about an incident that begins later.
       List<Theirs> concurrent =
           theirs.stream()
               .filter(

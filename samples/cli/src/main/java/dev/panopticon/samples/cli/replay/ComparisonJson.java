@@ -37,6 +37,8 @@ final class ComparisonJson {
   private void ours(Comparison.Ours ours) {
     ReplayedIncident incident = ours.incident();
     json.writeStringProperty("cause", incident.cause());
+    json.writeStringProperty("severity", incident.severity().word());
+    json.writeStringProperty("title", incident.title());
     json.writeStringProperty("from", incident.from().toString());
     json.writeStringProperty("to", incident.to().toString());
     incident.pagedAt().ifPresent(at -> json.writeStringProperty("pagedAt", at.toString()));

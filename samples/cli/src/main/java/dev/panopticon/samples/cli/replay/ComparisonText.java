@@ -48,7 +48,7 @@ final class ComparisonText {
   }
 
   private void missed() {
-    long critical = alerts(one -> one.alert().isCritical()).size();
+    long critical = alerts(Theirs::isComparedPage).size();
     List<Theirs> missed = alerts(Theirs::isMissed);
     List<Theirs> unknown =
         alerts(one -> one.alert().isCritical() && one.outcome() == Outcome.UNKNOWN_SUBJECT);
@@ -62,7 +62,8 @@ final class ComparisonText {
     } else if (comparison.failure().isEmpty()) {
       lines.add(
           critical == 0
-              ? "None of your critical alerts fired in this period."
+              ? "None of your critical alerts %s in this period."
+                  .formatted(alerts(one -> one.alert().isCritical()).isEmpty() ? "fired" : "began or ended")
               : "Panopticon would have paged for %s of your %s."
                   .formatted(critical - unknown.size(), Text.count(critical, "critical alert")));
     }
@@ -85,7 +86,7 @@ final class ComparisonText {
             !one.alert().isCritical()
                 && (one.outcome() == Outcome.NOT_RAISED
                     || one.outcome() == Outcome.UNKNOWN_SUBJECT));
-    summary("Firing all the time: ", one -> one.outcome() == Outcome.ALWAYS_FIRING);
+    summary("Firing all the time, and not compared: ", one -> one.outcome() == Outcome.ALWAYS_FIRING);
   }
 
   private void summary(String heading, Predicate<Theirs> filter) {

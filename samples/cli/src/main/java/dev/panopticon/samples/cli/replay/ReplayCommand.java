@@ -1,5 +1,14 @@
 package dev.panopticon.samples.cli.replay;
 
+import dev.panopticon.samples.cli.past.RelativeInstant;
+import dev.panopticon.samples.cli.past.PastWatch;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
+import java.util.Objects;
+import java.util.Optional;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
@@ -46,7 +55,7 @@ import picocli.CommandLine.Option;
     description = {
       "Rates clusters over a past period: pages, incidents and the time in each rating.",
       "Compares the incidents with your own alerts, from ALERTS and GRAFANA_ALERTS.",
-      "Use it to try out new rules and thresholds on historical data."
+      "Use it to try out new rules on historical data, and to save an incident as a test."
     },
     sortOptions = false,
     customSynopsis =
@@ -54,7 +63,7 @@ import picocli.CommandLine.Option;
             + "       (--prometheus URL | --client FILE) [--deadline TIME]%n"
             + "       [--replica-label NAME]... [--no-query-merging]%n"
             + "       --from MOMENT [--to MOMENT] [--step TIME] [--transitions]%n"
-            + "       [--format text|json]",
+            + "       [--every-step] [--save-test MOMENT|ID,...] [--format text|json]",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:the period was replayed, whatever the ratings",
@@ -66,41 +75,62 @@ import picocli.CommandLine.Option;
       "130:stopped with Ctrl-C"
     },
     footerHeading = "%nExamples, in the folder of 'panopticon init':%n",
-    footer = {"  panopticon replay --from 7d --step 15s", "  panopticon replay --from 3h --to 1h"})
+    footer = {
+      "  panopticon replay --from 7d --step 15s",
+      "  panopticon replay --save-test 2026-11-24T03:12:45Z",
+      "  panopticon replay --from 3h --to 2h --save-test web,redis"
+    })
 public final class ReplayCommand implements Callable<Integer> {
   private final Shell shell;
 
+  @Spec private @Nullable CommandSpec spec;
   @Mixin private RuleOptions rules = new RuleOptions();
   @Mixin private QueryOptions server = new QueryOptions();
 
   @Option(
       names = "--from",
       paramLabel = "MOMENT",
-      required = true,
       converter = RelativeInstant.Converter.class,
       description =
           "The start: 2026-11-24T07:00:00Z, 2026-11-24 (UTC), an age such as 30m, 2h or 7d, or"
               + " now.")
-  private RelativeInstant from = now -> now;
+  private @Nullable RelativeInstant from;
 
   @Option(
       names = "--to",
       paramLabel = "MOMENT",
       converter = RelativeInstant.Converter.class,
       description = "The end, in the same notation. Default: now.")
-  private RelativeInstant to = now -> now;
+  private @Nullable RelativeInstant to;
 
   @Option(
       names = "--step",
       paramLabel = "TIME",
       converter = DurationConverter.class,
-      description = "The time between two snapshots, such as 15s or 5m. Default: 1m.")
-  private Duration step = Duration.ofMinutes(1);
+      description = "The time between two snapshots, such as 15s or 5m. Default: 1m, or 15s for a test.")
+  private @Nullable Duration step;
 
   @Option(
       names = "--transitions",
-      description = "Also lists each change of a rating. The JSON always has them.")
-  private boolean listsTransitions;
+      description =
+          "Also lists each change of a rating. That is the default in a pipe or a file, unless you"
+              + " add --transitions=false.")
+  private @Nullable Boolean listsTransitions;
+
+  @Option(
+      names = "--every-step",
+      description =
+          "Rates every check at every step. Without it, a period of over 3h is rated once a minute"
+              + " while nothing changes.")
+  private boolean ratesEveryStep;
+
+  @Option(
+      names = "--save-test",
+      paramLabel = "MOMENT|ID,...",
+      description =
+          "Only writes a rule test with the real series, into the folder 'tests': for the incident"
+              + " at a moment, which needs no --from, or for some components over the period.")
+  private @Nullable String savedTest;
 
   @Option(
       names = {"--format", "-o"},
@@ -110,6 +140,16 @@ public final class ReplayCommand implements Callable<Integer> {
   private OutputFormat format = OutputFormat.TEXT;
 
   private static final long MAX_STEPS = 1_000_000;
+  private static final Duration DEFAULT_STEP = Duration.ofMinutes(1);
+
+  /** Up to this length, rating every step takes little time. */
+  private static final Duration MAX_SHORT_PERIOD = Duration.ofHours(3);
+
+  private static final String QUICK =
+      """
+      This replay rated most checks once a minute while nothing changed. It finds each fault that outlasts its hold time.
+      It can miss briefer ones that add up, and pods that were stuck for under a minute. To see those, add --every-step.
+      """;
 
   private final AtomicBoolean isAnswered = new AtomicBoolean();
 
@@ -120,88 +160,96 @@ public final class ReplayCommand implements Callable<Integer> {
     this.shell = shell;
   }
 
-  /** The timeline of a cluster. */
-  private record ClusterTimeline(
-      Cluster cluster,
-      Timeline timeline,
-      List<NotificationCount.Row> pager,
-      Comparison comparison) {}
-
   @Override
   public Integer call() {
-    requireServer();
     Instant now = shell.clock().instant().truncatedTo(ChronoUnit.MILLIS);
-    Instant first = from.resolve(now);
-    Instant last = to.resolve(now);
-    if (first.isAfter(last)) {
-      throw CommandException.usage(
-          "--from must not be after --to, was %s and %s".formatted(first, last),
-          "For example: --from 2h --to 1h");
-    }
-    requireFewSteps(Duration.between(first, last));
-    PrometheusSource prometheus = server.openPrometheus();
-    PatientHistory past = new PatientHistory(prometheus);
-    List<ClusterTimeline> timelines = new ArrayList<>();
+    Optional<SavedTest> test = Optional.ofNullable(savedTest).map(one -> new SavedTest(one, now));
+    PastWatch.Period period = period(test, now);
+    PastWatch watch = new PastWatch(shell, server.openPrometheus(), this::note);
     ReloadedRules files = rules.loadWithWarnings();
-    Map<String, ClusterStatus> latest = new HashMap<>();
-    TeamAlerts alerts = readAlerts(prometheus, first, last);
-    for (Cluster cluster : files.clusters(prometheus)) {
-      NotificationCount pager = new NotificationCount();
-      List<ReplayedIncident> incidents = new ArrayList<>();
-      Map<String, Component> components = new LinkedHashMap<>();
-      Consumer<Round> listener =
-          pager
-              .andThen(ReplayedIncident.collectInto(incidents))
-              .andThen(
-                  round ->
-                      round
-                          .status()
-                          .cluster()
-                          .components()
-                          .forEach(one -> components.put(one.id(), one)))
-              .andThen(round -> latest.put(cluster.id(), round.status()));
-      Timeline timeline = replay(cluster, prometheus, past, first, last, listener);
-      Comparison comparison =
-          Comparison.of(
-              incidents,
-              alerts.within(cluster),
-              components.values(),
-              timeline.from(),
-              timeline.to());
-      timelines.add(new ClusterTimeline(cluster, timeline, pager.rows(), comparison));
+    List<Cluster> clusters = files.clusters(watch.source());
+    if (test.isPresent()) {
+      save(test.get(), clusters, watch, period);
+    } else {
+      report(files, clusters, watch, period);
     }
-    // Reading the rules again is only needed to name the parameters.
-
-    shell
-        .out()
-        .print(
-            format.print(
-                timelines,
-                one ->
-                    text(
-                        one,
-                        one.pager().isEmpty()
-                            ? Map.of()
-                            : CheckSetting.of(files.explain(timelines.indexOf(one), prometheus))),
-                one ->
-                    TimelineJson.print(
-                        one.cluster(), one.timeline(), one.pager(), one.comparison())));
-    if (isAnswered.get()) {
-      past.warning().ifPresent(shell.err()::println);
-    }
-    // The server may have other series today than at the end of the period.
-    files.compare(
-        latest.values(),
-        queries ->
-            past.history(Set.copyOf(queries), last, last, step)
-                .findFirst()
-                .orElseGet(() -> new Snapshot(last, Map.of())));
     files.warnings().forEach(shell.err()::println);
     if (isAnswered.get()) {
       return ExitCode.HEALTHY.number();
     }
     shell.err().println("panopticon replay: " + server.adviceWithoutAnswers(cause));
     return ExitCode.UNKNOWN.number();
+  }
+
+  private PastWatch.Period period(Optional<SavedTest> test, Instant now) {
+    Instant first =
+        Optional.ofNullable(from)
+            .map(given -> given.resolve(now))
+            .or(() -> test.flatMap(SavedTest::first))
+            .orElseThrow(
+                () ->
+                    new ParameterException(
+                        command().commandLine(), "Missing required option: '--from=MOMENT'"));
+    requireServer();
+    Instant last =
+        to == null
+            ? test.flatMap(SavedTest::last).filter(now::isAfter).orElse(now)
+            : to.resolve(now);
+    if (first.isAfter(last)) {
+      throw CommandException.usage(
+          "--from must not be after --to, was %s and %s".formatted(first, last),
+          "For example: --from 2h --to 1h");
+    }
+    Duration length = Duration.between(first, last);
+    Duration each =
+        Objects.requireNonNullElse(step, test.isPresent() ? PastWatch.INTERVAL : DEFAULT_STEP);
+    requireFewSteps(length.dividedBy(each));
+    return new PastWatch.Period(
+        first, last, each, !ratesEveryStep && length.compareTo(MAX_SHORT_PERIOD) > 0);
+  }
+
+  private CommandSpec command() {
+    return Objects.requireNonNull(spec);
+  }
+
+  private void save(
+      SavedTest test, List<Cluster> clusters, PastWatch watch, PastWatch.Period period) {
+    test.requireShort(period);
+    if (clusters.size() != 1 || format != OutputFormat.TEXT) {
+      throw CommandException.usage(
+          "--save-test needs one cluster, and has no --format",
+          "Name one rule file, and select a cluster of a fleet with --set cluster=NAME.");
+    }
+    ReplayedCluster past = ReplayedCluster.of(clusters.get(0), watch, period);
+    if (isAnswered.get()) {
+      test.write(shell, rules.files().get(0), rules.parameters(), past, watch);
+    }
+  }
+
+  private void report(
+      ReloadedRules files, List<Cluster> clusters, PastWatch watch, PastWatch.Period period) {
+    TeamAlerts alerts = readAlerts(watch, period);
+    List<ReplayedCluster> all =
+        clusters.stream().map(cluster -> ReplayedCluster.of(cluster, watch, period)).toList();
+    SampleSource atTheEnd = watch.sourceAt(period.last(), period.step());
+    shell
+        .out()
+        .print(
+            format.print(
+                all,
+                one ->
+                    text(
+                        one,
+                        one.comparedWith(alerts),
+                        one.pager().isEmpty()
+                            ? Map.of()
+                            : CheckSetting.of(files.explain(all.indexOf(one), atTheEnd)),
+                        period),
+                one -> TimelineJson.print(one, one.comparedWith(alerts), period.isQuick())));
+    if (isAnswered.get()) {
+      watch.warning().ifPresent(text -> shell.err().println("panopticon replay: " + text));
+    }
+    files.compare(all.stream().map(ReplayedCluster::latest).toList(), atTheEnd);
   }
 
   private void requireServer() {
@@ -214,43 +262,20 @@ public final class ReplayCommand implements Callable<Integer> {
   }
 
   /** Rejects long replays as typing errors: a year in steps of 30 seconds is about the limit. */
-  private void requireFewSteps(Duration past) {
-    if (past.dividedBy(step) > MAX_STEPS) {
+  private void requireFewSteps(long steps) {
+    if (steps > MAX_STEPS) {
       throw CommandException.usage(
           "%,d steps are too many, at most %,d are possible"
-              .formatted(past.dividedBy(step), MAX_STEPS),
+              .formatted(steps, MAX_STEPS),
           "Use a shorter period, or a longer --step.");
     }
   }
 
-  private TeamAlerts readAlerts(PrometheusSource prometheus, Instant first, Instant last) {
-    try (ProgressBar progress = ProgressBar.of(shell, "Reading your alerts", first, last)) {
-      return TeamAlerts.read(new PatientHistory(prometheus), first, last, step, progress::reach);
-    }
-  }
-
-  private Timeline replay(
-      Cluster cluster,
-      PrometheusSource prometheus,
-      SampleSource past,
-      Instant first,
-      Instant last,
-      Consumer<Round> listener) {
-    Replay period = prometheus.range(first, last, step);
-    ReadAhead lookups = new ReadAhead(new PatientHistory(prometheus), past, last, step);
-    try (ReplayProgress progress = new ReplayProgress(shell, cluster, first, last, this::note)) {
-      StatusTracker changes = StatusTracker.create();
-      return Timeline.revising(
-          cluster,
-          progress.following(period::snapshots),
-          period::snapshot,
-          step,
-          tracked -> {
-            SampleSource source = lookups.advanceTo(tracked.status().at());
-            Round round = changes.lookUpChanges(tracked, source, () -> false);
-            listener.accept(round);
-            return round;
-          });
+  private TeamAlerts readAlerts(PastWatch watch, PastWatch.Period period) {
+    try (ProgressBar progress =
+        ProgressBar.of(shell, "Reading your alerts", period.first(), period.last())) {
+      return TeamAlerts.read(
+          watch.source(), period.first(), period.last(), period.step(), progress::reach);
     }
   }
 
@@ -259,22 +284,34 @@ public final class ReplayCommand implements Callable<Integer> {
         .ifPresentOrElse(why -> cause = cause.isEmpty() ? why : cause, () -> isAnswered.set(true));
   }
 
-  private String text(ClusterTimeline past, Map<String, List<CheckSetting>> settings) {
-    Timeline timeline = past.timeline();
-    String transitions =
-        timeline.transitions().stream()
-            .map(
-                entry ->
-                    TransitionText.line(past.cluster().id(), entry.at(), entry.transition()) + "\n")
-            .collect(Collectors.joining());
-    // The first line names the cluster and the period.
-    String[] shares = timeline.explain().split("\n", 2);
-    return String.join(
-            "\n\n",
-            shares[0],
-            ComparisonText.print(past.comparison()).strip(),
-            ReplayedPager.text(past.pager(), settings, step).strip(),
-            "Time in each rating:\n" + shares[1])
-        + (listsTransitions && !transitions.isEmpty() ? "\n" + transitions : "");
+  private String text(
+      ReplayedCluster past,
+      Comparison comparison,
+      Map<String, List<CheckSetting>> settings,
+      PastWatch.Period period) {
+    RatingStrips ratings =
+        new RatingStrips(past.timeline(), past.components().keySet(), period.step());
+    String arguments = SharedArguments.of(command().commandLine().getParseResult(), shell.folder());
+    boolean skipsSteps = period.isQuick() && DEFAULT_STEP.dividedBy(period.step()) > 1;
+    return Stream.of(
+            past.timeline().explain().lines().findFirst().orElseThrow() + "\n",
+            ComparisonText.print(comparison),
+            IncidentList.text(past.incidents(), arguments),
+            ReplayedPager.text(past.pager(), settings, period.step()) + (skipsSteps ? QUICK : ""),
+            ratings.strips(),
+            ratings.shares(),
+            transitions(past))
+        .filter(section -> !section.isEmpty())
+        .collect(Collectors.joining("\n"));
+  }
+
+  /** Scripts look for outages in this list, so it is left out only in a terminal. */
+  private String transitions(ReplayedCluster past) {
+    if (!Objects.requireNonNullElse(listsTransitions, !shell.isTerminal())) {
+      return "";
+    }
+    return past.timeline().transitions().stream()
+        .map(entry -> TransitionText.line(past.rules().id(), entry.at(), entry.transition()) + "\n")
+        .collect(Collectors.joining());
   }
 }

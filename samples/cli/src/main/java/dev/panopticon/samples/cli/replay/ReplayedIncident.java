@@ -1,5 +1,10 @@
 package dev.panopticon.samples.cli.replay;
 
+import dev.panopticon.core.incident.AlertMessage;
+import java.util.Objects;
+import java.util.LinkedHashSet;
+import java.util.HashSet;
+import java.util.Set;
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.VoterStatus;
@@ -32,7 +37,12 @@ final class ReplayedIncident {
 
   private final Instant from;
   private Instant to;
+  private Optional<Instant> end = Optional.empty();
   private String cause = "";
+  private Rating severity = Rating.HEALTHY;
+  private Instant worstSince;
+  private String title = "";
+  private final Set<String> components = new LinkedHashSet<>();
   private Optional<Instant> pagedAt = Optional.empty();
   private final Map<Key, Sightings> failures = new HashMap<>();
 
@@ -63,6 +73,7 @@ final class ReplayedIncident {
   private ReplayedIncident(Instant from) {
     this.from = from;
     this.to = from;
+    this.worstSince = from;
   }
 
   /** Returns a listener that adds each incident to a list, and keeps it up to date. */
@@ -71,7 +82,11 @@ final class ReplayedIncident {
     return round -> {
       List<Incident> alerting =
           round.state().incidents().stream().filter(one -> !one.alerts().isEmpty()).toList();
-      open.keySet().retainAll(alerting.stream().map(Incident::id).collect(Collectors.toSet()));
+      Set<String> ended = new HashSet<>(open.keySet());
+      alerting.forEach(one -> ended.remove(one.id()));
+      for (String id : ended) {
+        Objects.requireNonNull(open.remove(id)).end = Optional.of(round.status().at());
+      }
       for (Incident incident : alerting) {
         ReplayedIncident replayed = open.get(incident.id());
         if (replayed == null) {
@@ -79,9 +94,25 @@ final class ReplayedIncident {
           open.put(incident.id(), replayed);
           all.add(replayed);
         }
+        replayed.noteWorst(incident, round);
         replayed.update(incident, round.status());
       }
     };
+  }
+
+  /** Keeps the title of the first notification with the worst severity. */
+  private void noteWorst(Incident incident, Round round) {
+    if (incident.severity().isWorseThan(severity)) {
+      severity = incident.severity();
+      worstSince = round.status().at();
+      title =
+          round.incidentEvents().stream()
+              .filter(event -> event.incident().id().equals(incident.id()))
+              .flatMap(event -> event.messages().values().stream())
+              .map(AlertMessage::summary)
+              .findFirst()
+              .orElse(incident.summary());
+    }
   }
 
   private void update(Incident incident, ClusterStatus status) {
@@ -93,6 +124,7 @@ final class ReplayedIncident {
       Failure.Place place = failure.place();
       ComponentStatus component = status.component(place.component()).orElse(null);
       if (component != null && failure.lasts() && failure.notice() != Failure.Notice.WAITING) {
+        components.add(place.component());
         for (CheckStatus check : component.checks()) {
           if (check.check().id().equals(place.check())) {
             failedVoters(check, place, status)
@@ -175,6 +207,29 @@ final class ReplayedIncident {
 
   Instant to() {
     return to;
+  }
+
+  /** Returns the first step without any of its alerts, unless it lasts. */
+  Optional<Instant> end() {
+    return end;
+  }
+
+  Rating severity() {
+    return severity;
+  }
+
+  /** Returns when it reached its worst severity. */
+  Instant worstSince() {
+    return worstSince;
+  }
+
+  String title() {
+    return title;
+  }
+
+  /** Returns its cause, followed by the other components that failed in it. */
+  List<String> components() {
+    return Stream.concat(Stream.of(cause), components.stream()).distinct().toList();
   }
 
   String cause() {

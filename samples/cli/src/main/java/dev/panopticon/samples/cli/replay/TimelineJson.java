@@ -24,16 +24,15 @@ final class TimelineJson {
   }
 
   /** Returns the timeline as a document that ends with a newline. */
-  static String print(
-      Cluster cluster,
-      Timeline timeline,
-      List<NotificationCount.Row> pager,
-      Comparison comparison) {
+  static String print(ReplayedCluster past, Comparison comparison, boolean isQuick) {
     return JsonText.print(
-        json -> new TimelineJson(json, timeline).timeline(cluster, pager, comparison));
+        json ->
+            new TimelineJson(json, past.timeline())
+                .timeline(past.rules(), past.pager(), comparison, isQuick));
   }
 
-  private void timeline(Cluster cluster, List<NotificationCount.Row> pager, Comparison comparison) {
+  private void timeline(
+      Cluster cluster, List<NotificationCount.Row> pager, Comparison comparison, boolean isQuick) {
     json.writeStringProperty("cluster", cluster.id());
     json.writeStringProperty("from", timeline.from().toString());
     json.writeStringProperty("to", timeline.to().toString());
@@ -46,6 +45,7 @@ final class TimelineJson {
             .toList();
     JsonText.objects(json, "subjects", subjects, this::subject);
     JsonText.objects(json, "pager", pager, this::notifications);
+    json.writeBooleanProperty("isQuick", isQuick);
     new ComparisonJson(json).write(comparison);
     JsonText.objects(json, "transitions", timeline.transitions(), this::transition);
   }

@@ -69,7 +69,7 @@ public record ComponentSelection(List<String> ids) {
     return original.withComponents(components).withId(id);
   }
 
-  /** Returns recorded verdicts with the selected components alone, combined anew. */
+  /** Returns recorded or replayed statuses with the selected components alone, combined anew. */
   List<ClusterStatus> ofRecorded(List<ClusterStatus> statuses) {
     if (ids.isEmpty()) {
       return statuses;
@@ -85,6 +85,7 @@ public record ComponentSelection(List<String> ids) {
             (component, unasked) -> {
               int place = component.checks().indexOf(unasked.check());
               return whole.component(component.id()).orElseThrow().checks().get(place);
-            });
+            })
+        .withFaults(whole.faults());
   }
 }

@@ -1,5 +1,10 @@
 package dev.panopticon.samples.cli.status;
 
+import dev.panopticon.samples.options.CommandException;
+import dev.panopticon.samples.cli.past.RelativeInstant;
+import org.jspecify.annotations.Nullable;
+import java.time.temporal.ChronoUnit;
+import java.time.Instant;
 import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.RootCause;
@@ -25,7 +30,8 @@ import picocli.CommandLine.Option;
             + "       (--samples DIR|FILE | --prometheus URL | --client FILE |%n"
             + "        --verdicts URL [--cluster NAME]...) [--no-query-merging]%n"
             + "       [--deadline TIME] [--max-age TIME] [--replica-label NAME]... [--hold]%n"
-            + "       [--maintenance FILE] [--only ID]... [--format text|json|nagios] [-v]",
+            + "       [--maintenance FILE] [--only ID]... [--format text|json|nagios] [-v]%n"
+            + "       [--at MOMENT]",
     exitCodeListHeading = "%nExit codes, for the worst cluster:%n",
     exitCodeList = {
       "0:healthy",
@@ -40,6 +46,7 @@ import picocli.CommandLine.Option;
     footerHeading = "%nExamples, in the folder of 'panopticon init':%n",
     footer = {
       "  panopticon status -v",
+      "  panopticon status --at 2026-11-24T03:12:45Z",
       "  panopticon status cluster.yaml --client client.yaml --format nagios",
       "With --format nagios, every error prints one line and exits with 3."
     })
@@ -72,26 +79,52 @@ public final class StatusCommand implements Callable<Integer> {
       description = "Shows all components and all reasons.")
   private boolean isVerbose;
 
+  @Option(
+      names = "--at",
+      paramLabel = "MOMENT",
+      converter = RelativeInstant.Converter.class,
+      description =
+          "Shows the status that a watch would have had then, with hold times:"
+              + " 2026-11-24T03:12:45Z, or an age such as 30m.")
+  private @Nullable RelativeInstant at;
+
   public StatusCommand(Shell shell) {
     this.shell = shell;
   }
 
   @Override
   public Integer call() {
-    List<NodeMaintenance> windows =
-        maintenance.file(verdicts).map(MaintenanceFile::read).orElse(List.of());
-    StatusOptions.Evaluation now =
-        verdicts.isGiven()
-            ? options.read(shell, verdicts, new ComponentSelection(only))
-            : options.evaluate(
-                shell,
-                windows,
-                new ComponentSelection(only),
-                isHeld ? FaultStarts.HELD : FaultStarts.SHOWN);
+    StatusOptions.Evaluation now = at == null ? present() : past(at);
     shell.out().print(format.print(now, this::text));
     options.warnings().forEach(shell.err()::println);
     now.printAdvice(shell, "status");
     return now.exitCode().number();
+  }
+
+  private StatusOptions.Evaluation present() {
+    List<NodeMaintenance> windows =
+        maintenance.file(verdicts).map(MaintenanceFile::read).orElse(List.of());
+    return verdicts.isGiven()
+        ? options.read(shell, verdicts, new ComponentSelection(only))
+        : options.evaluate(
+            shell,
+            windows,
+            new ComponentSelection(only),
+            isHeld ? FaultStarts.HELD : FaultStarts.SHOWN);
+  }
+
+  private StatusOptions.Evaluation past(RelativeInstant wanted) {
+    if (verdicts.isGiven() || maintenance.file(verdicts).isPresent()) {
+      throw CommandException.usage(
+          "--at cannot be combined with --verdicts or --maintenance", "Use only one of them.");
+    }
+    Instant now = shell.clock().instant().truncatedTo(ChronoUnit.MILLIS);
+    Instant moment = wanted.resolve(now);
+    if (moment.isAfter(now)) {
+      throw CommandException.usage(
+          "--at must not be in the future, was " + moment, "For example: --at 30m");
+    }
+    return options.replay(shell, moment, new ComponentSelection(only));
   }
 
   private String text(List<ClusterStatus> statuses) {

@@ -1,5 +1,6 @@
 package dev.panopticon.samples.cli.status;
 
+import dev.panopticon.samples.cli.past.PastWatch;
 import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
@@ -193,6 +194,26 @@ public final class StatusOptions {
         Duration.between(began, now),
         Duration.between(snapshot.at(), now),
         advice(snapshot));
+  }
+
+  /** Rates all clusters as a watch would have at a past moment. */
+  Evaluation replay(Shell shell, Instant moment, ComponentSelection only) {
+    if (!(source.open(shell.clock()) instanceof PrometheusSource prometheus)) {
+      throw CommandException.usage(
+          "--at needs Prometheus, as recorded samples and exporters have no history",
+          "Use --prometheus URL, or a client file that names servers.");
+    }
+    Instant began = shell.clock().instant();
+    PastWatch watch = new PastWatch(shell, prometheus, snapshot -> {});
+    List<ClusterStatus> statuses =
+        loadOnce().clusters(prometheus).stream().map(one -> watch.statusAt(one, moment)).toList();
+    Optional<String> advice = advice(statuses.get(0).scenario().snapshot()).or(watch::warning);
+    Instant now = shell.clock().instant();
+    return new Evaluation(
+        only.ofRecorded(statuses),
+        Duration.between(began, now),
+        Duration.between(moment, now),
+        advice);
   }
 
   private ReloadedRules loadOnce() {

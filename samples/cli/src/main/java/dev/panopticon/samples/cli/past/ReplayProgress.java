@@ -1,4 +1,4 @@
-package dev.panopticon.samples.cli.replay;
+package dev.panopticon.samples.cli.past;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.sample.Answer;
@@ -18,12 +18,16 @@ import java.util.stream.Stream;
  * components, and is much quicker than the one that rates them. Not thread-safe.
  */
 final class ReplayProgress implements AutoCloseable {
+  private static final String REPLAYING = "Replaying ";
+
   private final Shell shell;
   private final Cluster cluster;
   private final Instant first;
   private final Instant last;
   private final Consumer<Snapshot> listener;
   private ProgressBar bar;
+  private String task = "";
+  private Instant reached = Instant.MIN;
   private Map<Query, Answer> lastAnswers = Map.of();
 
   /** The listener gets each snapshot whose answers differ from those before it. */
@@ -34,21 +38,26 @@ final class ReplayProgress implements AutoCloseable {
     this.first = first;
     this.last = last;
     this.listener = listener;
-    this.bar = ProgressBar.of(shell, "Replaying " + cluster.id(), first, last);
+    this.bar = ProgressBar.of(shell, REPLAYING + cluster.id(), first, last);
   }
 
-  /** Returns a function with the same snapshots, which move the bar as they are consumed. */
-  Function<Collection<Query>, Stream<Snapshot>> following(
-      Function<Collection<Query>, Stream<Snapshot>> past) {
-    return queries -> {
-      String task = queries.containsAll(cluster.queries()) ? "Replaying " : "Discovering ";
+  /** Returns the snapshots for some queries, which move the bar as they are consumed. */
+  Stream<Snapshot> follow(Collection<Query> queries, Stream<Snapshot> snapshots) {
+    boolean rates = queries.containsAll(cluster.queries());
+    if (task.isEmpty() || (rates && !task.equals(REPLAYING))) {
+      task = rates ? REPLAYING : "Discovering ";
       bar = ProgressBar.of(shell, task + cluster.id(), first, last);
       bar.reach(first);
-      return past.apply(queries).peek(this::add);
-    };
+      reached = Instant.MIN;
+    }
+    return snapshots.peek(this::add);
   }
 
   private void add(Snapshot snapshot) {
+    if (!snapshot.at().isAfter(reached)) {
+      return; // a quick replay reads some steps twice
+    }
+    reached = snapshot.at();
     // Samples have the time of their step, so only steps without any are equal.
     if (snapshot.answers().equals(lastAnswers)) {
       bar.skipTo(snapshot.at());

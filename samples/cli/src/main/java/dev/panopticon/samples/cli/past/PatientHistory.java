@@ -1,4 +1,4 @@
-package dev.panopticon.samples.cli.replay;
+package dev.panopticon.samples.cli.past;
 
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
@@ -44,7 +44,7 @@ final class PatientHistory implements SampleSource {
   Optional<String> warning() {
     return failure.map(
         cause ->
-            "panopticon replay: some earlier samples could not be read (%s), so causes and stalled services may be missing; use a longer --deadline"
+            "some earlier samples could not be read (%s), so causes and stalled services may be missing; use a longer --deadline"
                 .formatted(VisibleText.of(cause)));
   }
 }

@@ -1,4 +1,4 @@
-package dev.panopticon.samples.cli.replay;
+package dev.panopticon.samples.cli.past;
 
 import dev.panopticon.core.internal.text.Durations;
 import dev.panopticon.core.internal.text.Instants;
@@ -13,7 +13,7 @@ import picocli.CommandLine.TypeConversionException;
 
 /** A point in time on the command line, absolute or relative to now. */
 @FunctionalInterface
-interface RelativeInstant {
+public interface RelativeInstant {
   /** Returns the instant, given the current time. */
   Instant resolve(Instant now);
 

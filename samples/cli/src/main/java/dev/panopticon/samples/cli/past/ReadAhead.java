@@ -1,4 +1,4 @@
-package dev.panopticon.samples.cli.replay;
+package dev.panopticon.samples.cli.past;
 
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;

@@ -1,4 +1,4 @@
-package dev.panopticon.samples.cli.replay;
+package dev.panopticon.samples.cli.past;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
