@@ -29,8 +29,8 @@ import java.util.stream.Stream;
  * <p>A coarse step is tried on the state of the tracker. If it changes anything, it is taken back,
  * and the steps that lead to it are rated. A fault that outlasts its hold time cannot be missed in
  * this way: either it includes a coarse step, or its check is one of the {@link QuickChecks}. What
- * can be missed is a fault that ends before its hold time and before the next coarse step. Such a
- * fault only matters if it is counted, as in {@link BriefOutages}, or if stuck pods end its wait.
+ * can be missed are faults of other request checks that each lie between two coarse steps, and only
+ * take effect because they add up.
  */
 final class QuickReplay {
   /** Most checks have a hold time of at least this. */
@@ -107,16 +107,19 @@ final class QuickReplay {
         next -> {
           Snapshot before = previous.isEmpty() ? next : previous.remove(0);
           previous.add(next);
+          Instant after = before.at().equals(next.at()) ? next.at().minusMillis(1) : before.at();
           return queries.stream().allMatch(one -> isSame(before.answer(one), next.answer(one)))
               ? Stream.of(next)
-              : fine.between(before.at(), next.at()).stream();
+              : fine.between(after, next.at()).stream();
         });
   }
 
-  /** Compares all but the times of the samples. */
+  /** Compares all but the times of the samples. A query that has failed may work for fine steps. */
   private static boolean isSame(Answer one, Answer other) {
     if (!(one instanceof Answer.Samples these && other instanceof Answer.Samples those)) {
-      return one.equals(other);
+      return one.equals(other)
+          && one instanceof Answer.Failed failed
+          && failed.trouble() == Answer.Trouble.NO_DATA;
     }
     if (these.samples().size() != those.samples().size()) {
       return false;
@@ -188,7 +191,7 @@ final class QuickReplay {
         builder
             .tried(cluster, next)
             .filter(one -> !isEventful(one) && troubles(one).equals(troubles))
-            .filter(any -> NoData.fills(next) || quick.areSteady(reached, next.at()));
+            .filter(any -> NoData.fills(next) || quick.areSteady(reached, next));
     if (round.isPresent()) {
       skipUntil(next.at());
       reached = next.at();
@@ -229,12 +232,7 @@ final class QuickReplay {
         if (!measured.rating().isHealthy()) {
           troubles.put(
               Subject.check(component.component().id(), check.check().id()),
-              List.of(
-                  measured.rating(),
-                  measured.voters().stream()
-                      .filter(voter -> !voter.rating().isHealthy())
-                      .map(voter -> Map.entry(voter.voter(), voter.rating()))
-                      .toList()));
+QuickChecks.ratings(measured));
         }
       }
     }

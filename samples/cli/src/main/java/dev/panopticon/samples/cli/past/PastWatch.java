@@ -113,7 +113,7 @@ public final class PastWatch {
     Timeline unused =
         replay(
             cluster,
-            new Period(moment.minus(lead), moment, INTERVAL, /* isQuick= */ true),
+            new Period(moment.minus(lead), moment, INTERVAL, /* isQuick= */ false),
             round -> latest.set(round.status()));
     return Objects.requireNonNull(latest.get());
   }
