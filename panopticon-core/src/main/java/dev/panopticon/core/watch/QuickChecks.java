@@ -18,11 +18,12 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The checks whose fault could take effect although no coarse step sees it. A {@link QuickReplay}
+ * The checks whose rating could change although no coarse step sees it. A {@link QuickReplay}
  * rates these at every step. Not thread-safe.
  */
 final class QuickChecks {
   private final List<Check> checks;
+  private final Set<Subject> troubled;
   private final String hostLabel;
   private final StepCursor steps;
 
@@ -33,13 +34,21 @@ final class QuickChecks {
    * Selects the checks of a cluster.
    *
    * @param minHold the shortest hold time with which a fault must include a coarse step
+   * @param troubled the checks that are not healthy, and would recover at once
    */
-  QuickChecks(Cluster cluster, Duration minHold, Function<Set<Query>, StepCursor> everyStep) {
+  QuickChecks(Cluster cluster, Duration minHold, Set<Subject> troubled, Function<Set<Query>, StepCursor> everyStep) {
     this.checks =
         cluster.components().stream()
-            .flatMap(component -> component.checks().stream())
-            .filter(check -> check.holdTimes().worse().compareTo(minHold) < 0 || addsUp(check))
+            .flatMap(
+                component ->
+                    component.checks().stream()
+                        .filter(
+                            check ->
+                                check.holdTimes().worse().compareTo(minHold) < 0
+                                    || addsUp(check)
+                                    || troubled.contains(Subject.check(component.id(), check.id()))))
             .toList();
+    this.troubled = Set.copyOf(troubled);
     this.hostLabel = cluster.hostLabel();
     this.steps = everyStep.apply(new QuerySet(PlannedQueries.of(checks, List.of())));
   }
@@ -54,10 +63,15 @@ final class QuickChecks {
         && (Signs.isOfAvailability(check) || !times.better().isZero());
   }
 
-  /** Returns the rating of a check, and those of its instances that are not healthy. */
+  boolean isFor(Set<Subject> others) {
+    return troubled.equals(others);
+  }
+
+  /** Returns the rating of a check, the evidence of its fault, and the ratings of its instances that are not healthy. */
   static List<Object> ratings(CheckStatus check) {
     return List.of(
         check.rating(),
+        check.rating().isHealthy() ? "" : check.evidence(),
         check.voters().stream()
             .filter(voter -> !voter.rating().isHealthy())
             .map(voter -> Map.entry(voter.voter(), voter.rating()))

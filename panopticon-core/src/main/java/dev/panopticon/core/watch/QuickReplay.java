@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -140,12 +141,20 @@ final class QuickReplay {
     Set<Query> queries = cluster.queries();
     StepCursor fine = new StepCursor(past, queries, from, to, step);
     StepCursor coarse = new StepCursor(past, queries, from, to, coarseStep);
-    QuickChecks quick =
-        new QuickChecks(
-            cluster, coarseStep.minus(step), own -> new StepCursor(past, own, from, to, step));
+    Supplier<QuickChecks> select =
+        () ->
+            new QuickChecks(
+                cluster,
+                coarseStep.minus(step),
+                troubles.keySet(),
+                own -> new StepCursor(past, own, from, to, step));
+    QuickChecks quick = select.get();
     changedAt = from;
     while (true) {
       Snapshot tried = isSettled() ? coarse.firstAfter(reached) : null;
+      if (tried != null && !quick.isFor(troubles.keySet())) {
+        quick = select.get();
+      }
       if (tried != null && (skips(tried) || jumpsTo(tried, cluster, quick))) {
         continue;
       }

@@ -1,7 +1,6 @@
 package dev.panopticon.rules.trial;
 
 import dev.panopticon.core.internal.engine.SeriesNotation.Point;
-import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
@@ -48,13 +47,15 @@ final class CopiedSeries {
   /** Returns the selectors of a query, which ask for the times of scrapes if they can. */
   static Stream<Query> selectors(Query query) {
     return QueryFacts.of(query.text()).parsed().stream()
-        .flatMap(CopiedSeries::selectorTexts)
+        .flatMap(parsed -> parsed.selectorTexts().stream())
         .map(Query::of)
-        .map(one -> Queries.plain(one).isPresent() ? one.timed() : one);
+        .map(one -> canBeTimed(one) ? one.timed() : one);
   }
 
-  private static Stream<String> selectorTexts(ParsedQuery query) {
-    return query.selectors().stream().map(query::text);
+  /** The function {@code timestamp} drops the name, so it cannot keep several metrics apart. */
+  private static boolean canBeTimed(Query selector) {
+    return Queries.plain(selector).isPresent()
+        && !QueryFacts.of(selector.text()).selectedMetric().isEmpty();
   }
 
   /**
@@ -100,7 +101,12 @@ final class CopiedSeries {
           found.computeIfAbsent(sample.labels(), first -> new Sample[length])[i] = sample;
         }
       }
-      found.forEach((labels, samples) -> points.computeIfAbsent(labels, any -> points(samples)));
+      found.forEach(
+          (labels, samples) -> {
+            if (selector.isTimed() || !points.containsKey(labels)) {
+              points.put(labels, points(samples));
+            }
+          });
       bySelector.put(selector, found.keySet());
     }
   }

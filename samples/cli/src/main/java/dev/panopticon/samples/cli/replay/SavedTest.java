@@ -16,7 +16,9 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Collections;
-import java.util.Comparator;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,8 +77,8 @@ final class SavedTest {
     }
   }
 
-  /** Writes the test into the folder {@code tests} beside the rules, and says so. */
-  void write(
+  /** Writes the test into the folder {@code tests} beside the rules, says so, and returns the file. */
+  Path write(
       Shell shell, Path rules, Map<String, String> parameters, ReplayedCluster past, PastWatch watch) {
     Content content = moment.map(at -> ofIncident(at, past)).orElseGet(() -> ofComponents(past));
     String name = content.components().get(0) + "-" + IN_NAME.format(moment.orElse(content.from()));
@@ -105,6 +107,7 @@ final class SavedTest {
                     Text.count(test.series().size(), "series", "series"),
                     Text.and(content.components())));
     test.differences().forEach(one -> shell.err().println("panopticon replay: " + one));
+    return file;
   }
 
   private static RecordedTest record(
@@ -133,26 +136,29 @@ final class SavedTest {
     }
   }
 
-  /** Of several open incidents, takes the one that had last begun or got worse. */
+  /** Of several open incidents, takes those that had last begun or got worse. */
   private static Content ofIncident(Instant at, ReplayedCluster past) {
-    ReplayedIncident incident =
+    NavigableMap<Instant, List<ReplayedIncident>> open =
         past.incidents().stream()
             .filter(one -> !one.from().isAfter(at) && one.end().orElse(Instant.MAX).isAfter(at))
             .filter(one -> !components(one, past).isEmpty())
-            .max(
-                Comparator.comparing(
-                        (ReplayedIncident one) ->
-                            one.worstSince().isAfter(at) ? one.from() : one.worstSince())
-                    .thenComparing(ReplayedIncident::severity))
-            .orElseThrow(
-                () ->
-                    CommandException.usage(
-                        "no component had an incident at " + at,
-                        "For a page that was missing, use --save-test COMPONENT with --from and --to."));
+            .collect(
+                Collectors.groupingBy(
+                    one -> one.worstSince().isAfter(at) ? one.from() : one.worstSince(),
+                    TreeMap::new,
+                    Collectors.toList()));
+    if (open.isEmpty()) {
+      throw CommandException.usage(
+          "no component had an incident at " + at,
+          "For a page that was missing, use --save-test ID with --from and --to.");
+    }
+    List<ReplayedIncident> latest = open.lastEntry().getValue();
+    Instant from = Collections.min(latest.stream().map(ReplayedIncident::from).toList());
+    Instant to = Collections.max(latest.stream().map(one -> one.end().orElse(one.to())).toList());
     return new Content(
-        components(incident, past),
-        Collections.max(List.of(incident.from(), at.minus(AROUND))),
-        Collections.min(List.of(incident.end().orElse(incident.to()), at.plus(AROUND))));
+        latest.stream().flatMap(one -> components(one, past).stream()).distinct().toList(),
+        Collections.max(List.of(from, at.minus(AROUND))),
+        Collections.min(List.of(to, at.plus(AROUND))));
   }
 
   private static List<String> components(ReplayedIncident incident, ReplayedCluster past) {

@@ -99,7 +99,7 @@ class RecordedComparisonIT {
               Only Panopticon raised:
                 2027-01-01T09:30:45Z worker (page)
                 2027-01-01T09:38:15Z web (page)
-              Firing all the time: SingleMachine.
+              Firing all the time, and not compared: SingleMachine.
               """);
     }
   }

@@ -94,6 +94,7 @@ class ShopMonthIT {
       String rules = server.init(month.start());
       List<Seen> rounds = server.replay(rules, month.start(), month.now());
       month.countBlameRules(name, server, rounds);
+      server.assertQuickReplayPagesAlike(rules, month.start(), month.now());
       assertThat(server.unpaged()).isEmpty();
       return month.judge(name, rules, rounds);
     }

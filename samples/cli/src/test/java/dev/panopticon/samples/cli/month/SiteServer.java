@@ -18,6 +18,8 @@ import dev.panopticon.rules.draft.ClusterDraft;
 import dev.panopticon.rules.draft.DraftException;
 import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Generation;
+import dev.panopticon.samples.cli.past.BothWays;
+import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -164,6 +166,14 @@ final class SiteServer implements AutoCloseable {
         });
     unpaged.addAll(floor.shortfalls());
     return viewer.rounds;
+  }
+
+  /** At the full size, compares a quick replay with one of every step. The end is exclusive. */
+  void assertQuickReplayPagesAlike(String rules, Instant from, Instant to) throws IOException {
+    if (!TestSize.isQuick()) {
+      BothWays.assertSamePages(
+          load(rules), source, from, to.minus(Scrapes.INTERVAL), Scrapes.INTERVAL);
+    }
   }
 
   private List<Seen> tryBlameRules(BlameTrials trials, Map<Instant, Set<String>> plain) {

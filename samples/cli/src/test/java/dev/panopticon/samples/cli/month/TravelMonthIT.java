@@ -118,6 +118,7 @@ class TravelMonthIT {
       List<Seen> rounds = new ArrayList<>(server.replay(rules, month.start(), update));
       String updated = server.update(rules, update);
       rounds.addAll(server.replay(updated, update, month.now()));
+      server.assertQuickReplayPagesAlike(updated, month.start(), month.now());
       month.countBlameRules("travel", server, rounds);
       assertThat(server.unpaged()).isEmpty();
       return month.judge("travel", updated, rounds);

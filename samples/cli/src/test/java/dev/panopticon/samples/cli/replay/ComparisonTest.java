@@ -127,8 +127,10 @@ class ComparisonTest {
       warning | job=db,severity=warning | 230 | 245 | 0 | in the same step
       critical | team=shop | 235 | 245 | 0 | no label names its subject; pages were open for part
       critical | team=shop | 10 | 20 | 1 | no page at that time
-      critical | job=db,severity=info | 0 | 300 | 0 | Firing all the time: Theirs.
-      critical | job=mail | 0 | 300 | 1 | panopticon import
+      critical | job=db,severity=info | 0 | 300 | 0 | Firing all the time, and not compared: Theirs.
+      critical | job=mail | 0 | 300 | 0 | None of your critical alerts began or ended
+      critical | team=ops | 0 | 300 | 0 | Firing all the time, and not compared: Theirs.
+      critical | job=mail | 1 | 300 | 1 | panopticon import
       """)
   void timeAndSeverity_decideWhatIsMissed(
       String rating, String labels, int from, int to, int missed, String text) throws IOException {
@@ -215,18 +217,18 @@ class ComparisonTest {
     Cluster cluster = RuleFiles.load(Files.writeString(folder.resolve("shop.yaml"), rules));
     Past samples = new Past(ComparisonTest::samples);
     List<ReplayedIncident> incidents = new ArrayList<>();
+    ObservedTime observed = new ObservedTime();
     Timeline.discovering(
         cluster,
         queries -> samples.history(Set.copyOf(queries), FROM, TO, STEP),
         STEP,
-        ReplayedIncident.collectInto(incidents));
+        ReplayedIncident.collectInto(incidents).andThen(observed));
     return Comparison.of(
         incidents,
         TeamAlerts.read(new Past((query, minute) -> alerts.apply(minute)), FROM, TO, STEP, at -> {})
             .within(cluster),
         cluster.components(),
-        FROM,
-        TO);
+        observed);
   }
 
   private static Answer samples(Query query, int minute) {
