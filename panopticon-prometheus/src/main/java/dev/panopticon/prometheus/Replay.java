@@ -1,15 +1,14 @@
 package dev.panopticon.prometheus;
 
-import dev.panopticon.prometheus.internal.adapt.StagedRange;
-import dev.panopticon.core.internal.plan.QueryPlan;
-import java.util.function.Predicate;
 import dev.panopticon.core.internal.plan.NoData;
 import dev.panopticon.core.internal.plan.QueryAges;
+import dev.panopticon.core.internal.plan.QueryPlan;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.prometheus.internal.adapt.FetchSteps;
+import dev.panopticon.prometheus.internal.adapt.StagedRange;
 import dev.panopticon.prometheus.internal.query.AnswerMaps;
 import dev.panopticon.prometheus.internal.query.DataHistory;
 import dev.panopticon.prometheus.internal.query.EmptyTime;
@@ -32,6 +31,7 @@ import java.util.Set;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;

@@ -1,6 +1,5 @@
 package dev.panopticon.core.watch;
 
-import java.util.Optional;
 import static java.time.temporal.ChronoUnit.HOURS;
 
 import dev.panopticon.core.cluster.Cluster;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;

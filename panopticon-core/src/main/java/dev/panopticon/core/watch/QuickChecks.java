@@ -1,25 +1,25 @@
 package dev.panopticon.core.watch;
 
 import dev.panopticon.core.check.Check;
+import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.HoldTimes;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.internal.plan.PlannedQueries;
 import dev.panopticon.core.internal.plan.QuerySet;
-import dev.panopticon.core.check.CheckStatus;
-import dev.panopticon.core.check.HoldTimes;
 import dev.panopticon.core.sample.Answer;
-import java.util.Map;
 import dev.panopticon.core.sample.Query;
 import dev.panopticon.core.sample.Snapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The checks whose rating could change although no coarse step sees it. A {@link QuickReplay}
- * rates these at every step. Not thread-safe.
+ * The checks whose rating could change although no coarse step sees it. A {@link QuickReplay} rates
+ * these at every step. Not thread-safe.
  */
 final class QuickChecks {
   private final List<Check> checks;
@@ -36,7 +36,11 @@ final class QuickChecks {
    * @param minHold the shortest hold time with which a fault must include a coarse step
    * @param troubled the checks that are not healthy, and would recover at once
    */
-  QuickChecks(Cluster cluster, Duration minHold, Set<Subject> troubled, Function<Set<Query>, StepCursor> everyStep) {
+  QuickChecks(
+      Cluster cluster,
+      Duration minHold,
+      Set<Subject> troubled,
+      Function<Set<Query>, StepCursor> everyStep) {
     this.checks =
         cluster.components().stream()
             .flatMap(
@@ -46,7 +50,8 @@ final class QuickChecks {
                             check ->
                                 check.holdTimes().worse().compareTo(minHold) < 0
                                     || addsUp(check)
-                                    || troubled.contains(Subject.check(component.id(), check.id()))))
+                                    || troubled.contains(
+                                        Subject.check(component.id(), check.id()))))
             .toList();
     this.troubled = Set.copyOf(troubled);
     this.hostLabel = cluster.hostLabel();
@@ -54,8 +59,9 @@ final class QuickChecks {
   }
 
   /**
-   * Returns whether brief faults of a check add up, as in {@link Streaks} and {@link Waits}. Request
-   * checks are left out, because they cost the most, and their windows cover most of a coarse step.
+   * Returns whether brief faults of a check add up, as in {@link Streaks} and {@link Waits}.
+   * Request checks are left out, because they cost the most, and their windows cover most of a
+   * coarse step.
    */
   private static boolean addsUp(Check check) {
     HoldTimes times = check.holdTimes();
@@ -67,7 +73,10 @@ final class QuickChecks {
     return troubled.equals(others);
   }
 
-  /** Returns the rating of a check, the evidence of its fault, and the ratings of its instances that are not healthy. */
+  /**
+   * Returns the rating of a check, the evidence of its fault, and the ratings of its instances that
+   * are not healthy.
+   */
   static List<Object> ratings(CheckStatus check) {
     return List.of(
         check.rating(),

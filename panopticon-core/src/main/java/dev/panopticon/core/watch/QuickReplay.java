@@ -241,7 +241,7 @@ final class QuickReplay {
         if (!measured.rating().isHealthy()) {
           troubles.put(
               Subject.check(component.component().id(), check.check().id()),
-QuickChecks.ratings(measured));
+              QuickChecks.ratings(measured));
         }
       }
     }

@@ -64,7 +64,8 @@ class QuickReplayTest {
       Timeline timeline =
           assertSame(
               cluster("a_c", holdSeconds, 0),
-              step -> Given.answer(step >= start && step < start + length ? "critical" : "healthy"));
+              step ->
+                  Given.answer(step >= start && step < start + length ? "critical" : "healthy"));
 
       assertThat(timeline.incidents(A)).hasSize(1);
     }

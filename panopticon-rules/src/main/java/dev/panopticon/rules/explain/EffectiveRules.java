@@ -1,8 +1,8 @@
 package dev.panopticon.rules.explain;
 
-import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.rules.internal.discovery.Discoveries;
+import dev.panopticon.rules.internal.loader.LoadedCluster;
 import dev.panopticon.rules.lint.ExactBands;
 import dev.panopticon.rules.lint.Lint;
 import dev.panopticon.rules.problem.Problems;

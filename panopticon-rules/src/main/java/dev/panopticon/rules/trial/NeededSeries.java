@@ -7,15 +7,12 @@ import dev.panopticon.rules.internal.promql.TestSeries;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -33,16 +30,13 @@ final class NeededSeries {
       List<Labels> read = sorted(copy.readBy(List.of(query)));
       List<Answer> full = answers(copy.only(read), query, times);
       needed.addAll(
-          satisfying(
-              read, needed, some -> answers(copy.only(some), query, times).equals(full)));
+          satisfying(read, needed, some -> answers(copy.only(some), query, times).equals(full)));
     }
     return needed;
   }
 
   private static List<Answer> answers(TestSeries series, Query query, List<Instant> times) {
-    return times.stream()
-        .map(at -> series.fetch(List.of(query), at).answer(query))
-        .toList();
+    return times.stream().map(at -> series.fetch(List.of(query), at).answer(query)).toList();
   }
 
   /**

@@ -180,7 +180,8 @@ public final class RecordedTest {
     text.append("    steps:\n");
     result.steps().expected().forEach((at, ratings) -> text.append(step(at, ratings)));
     if (!result.answers().isEmpty()) {
-      text.append("# These queries read further back than the series, and gave this at the time.\n");
+      text.append(
+          "# These queries read further back than the series, and gave this at the time.\n");
       text.append("answer:\n");
       result.answers().forEach((query, samples) -> text.append(answer(query.text(), samples)));
     }

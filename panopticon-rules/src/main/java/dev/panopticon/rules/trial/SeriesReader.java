@@ -1,10 +1,9 @@
 package dev.panopticon.rules.trial;
 
-import dev.panopticon.core.internal.text.Instants;
-import java.time.temporal.ChronoUnit;
 import dev.panopticon.core.internal.engine.SeriesNotation;
 import dev.panopticon.core.internal.engine.SeriesNotation.Point;
 import dev.panopticon.core.internal.text.Durations;
+import dev.panopticon.core.internal.text.Instants;
 import dev.panopticon.core.sample.Labels;
 import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Selector;
@@ -20,6 +19,7 @@ import dev.panopticon.rules.problem.Problems;
 import dev.panopticon.rules.trial.RuleTest.Step;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;

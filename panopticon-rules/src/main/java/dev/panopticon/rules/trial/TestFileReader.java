@@ -294,7 +294,8 @@ final class TestFileReader {
           name.text(),
           file,
           name.place(),
-          new RuleTest.Setup(rules, Map.of(), nothing, Map.of(), TestedComponents.ALL, Optional.empty()),
+          new RuleTest.Setup(
+              rules, Map.of(), nothing, Map.of(), TestedComponents.ALL, Optional.empty()),
           List.of(),
           found.sorted());
     }

@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -94,7 +93,9 @@ final class TestRecorder {
             .filter(range -> range.compareTo(MAX_HISTORY) <= 0)
             .reduce(MIN_HISTORY, TestRecorder::longer);
     Duration hold =
-        failed.stream().map(one -> one.holdTimes().worse()).reduce(Duration.ZERO, TestRecorder::longer);
+        failed.stream()
+            .map(one -> one.holdTimes().worse())
+            .reduce(Duration.ZERO, TestRecorder::longer);
     Duration interval = scrapeInterval();
     Instant start = from.minus(interval.multipliedBy(history.plus(hold).dividedBy(interval)));
     long length = Duration.between(start, to).dividedBy(interval) + 1;
@@ -150,7 +151,8 @@ final class TestRecorder {
     double most =
         Stream.of(from, to)
             .flatMap(at -> real(counts, at).answers().values().stream())
-            .flatMap(one -> one instanceof Answer.Samples all ? all.samples().stream() : Stream.of())
+            .flatMap(
+                one -> one instanceof Answer.Samples all ? all.samples().stream() : Stream.of())
             .mapToDouble(Sample::value)
             .max()
             .orElse(0);
@@ -227,7 +229,8 @@ final class TestRecorder {
           .ifPresent(
               one -> {
                 shape.add(one.checks().stream().map(Check::fingerprint).toList());
-                shape.add(one.dependencies().stream().filter(on -> only.contains(on.on())).toList());
+                shape.add(
+                    one.dependencies().stream().filter(on -> only.contains(on.on())).toList());
               });
     }
     return shape;
@@ -235,7 +238,8 @@ final class TestRecorder {
 
   /** Returns times that are spread over the test, and lie closer together in its period. */
   private List<Instant> someTimes() {
-    List<Instant> late = times.stream().filter(at -> !at.isBefore(from.minus(MIN_HISTORY))).toList();
+    List<Instant> late =
+        times.stream().filter(at -> !at.isBefore(from.minus(MIN_HISTORY))).toList();
     return IntStream.rangeClosed(0, COMPARED_TIMES)
         .mapToObj(i -> late.get(i * (late.size() - 1) / COMPARED_TIMES))
         .distinct()

@@ -1,6 +1,5 @@
 package dev.panopticon.core.internal.engine;
 
-import java.util.StringJoiner;
 import dev.panopticon.core.internal.promql.Matcher;
 import dev.panopticon.core.internal.promql.ParsedQuery;
 import dev.panopticon.core.internal.promql.PromqlException;
@@ -13,6 +12,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
 
 /**

@@ -9,6 +9,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SeriesNotationTest {
   @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "7",
+        "1x3 2",
+        "0+10x3 _x2 stale _ 30-10x3",
+        "1 2",
+        "0.1 0.2 0.30000000000000004",
+        "NaNx2 Inf -Infx1",
+        "1.0E-7 1.0E300x1"
+      })
+  void print_givesTheShortestTextOfTheSamePoints(String text) {
+    assertThat(SeriesNotation.print(SeriesNotation.points(text))).isEqualTo(text);
+  }
+
+  @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       textBlock =

@@ -34,9 +34,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The series of a test, on which its queries run. As in promtool, they start at the epoch,
- * unless they were recorded.
- * Immutable and thread-safe.
+ * The series of a test, on which its queries run. As in promtool, they start at the epoch, unless
+ * they were recorded. Immutable and thread-safe.
  */
 public final class TestSeries {
   /** The time of the first scrape, unless another one is given. */
@@ -80,7 +79,11 @@ public final class TestSeries {
   }
 
   private TestSeries(
-      Instant start, Duration interval, Map<Labels, List<Point>> written, int length, List<Edit> edits) {
+      Instant start,
+      Duration interval,
+      Map<Labels, List<Point>> written,
+      int length,
+      List<Edit> edits) {
     this.start = start;
     this.interval = interval;
     this.written = written;
@@ -179,8 +182,7 @@ public final class TestSeries {
     QueryFacts facts = QueryFacts.of(query.text());
     return facts.ranges().stream()
         .max(Duration::compareTo)
-        .filter(
-            range -> previousScrape < 0 || previousScrape <= millisAt(at) - range.toMillis())
+        .filter(range -> previousScrape < 0 || previousScrape <= millisAt(at) - range.toMillis())
         .filter(
             range ->
                 facts.uses(

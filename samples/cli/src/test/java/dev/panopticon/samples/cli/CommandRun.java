@@ -29,16 +29,15 @@ public record CommandRun(int exitCode, String out, String err) {
 
   /** Runs the command in a folder, whose files it uses if its arguments name none. */
   public static CommandRun inFolder(Path folder, Map<String, String> env, String... args) {
+    return inFolder(folder, Clock.systemUTC(), env, args);
+  }
+
+  static CommandRun inFolder(Path folder, Clock clock, Map<String, String> env, String... args) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     Shell shell =
         new Shell(
-            ResultStream.to(out),
-            new PrintStream(err, true, UTF_8),
-            env,
-            false,
-            Clock.systemUTC(),
-            folder);
+            ResultStream.to(out), new PrintStream(err, true, UTF_8), env, false, clock, folder);
     int exitCode = Main.run(shell, args);
     return new CommandRun(exitCode, lineFeeds(out.toString(UTF_8)), lineFeeds(err.toString(UTF_8)));
   }

@@ -26,8 +26,10 @@ import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +52,9 @@ class GuideIT {
   private static final Pattern EDIT = Pattern.compile("(?m)^(components|parameters):");
   private static final Pattern COPY = Pattern.compile("(\\w+): +# the copy");
 
+  /** Its first section is about another day than the rest. */
+  private static final String LOOP_PAGE = "correct-an-alert";
+
   @TempDir Path folder;
 
   @ParameterizedTest(name = "{4}")
@@ -64,23 +69,13 @@ class GuideIT {
       String cluster, String recording, Instant calm, Instant outage, String pages)
       throws Exception {
     TestSize.skipUnlessFullOr(cluster, "hotel");
-    Recordings.unpack(ROOT.resolve("testing/recorded-days/" + recording + ".tar.xz"), folder);
-    try (ServerProcess server =
-            ServerProcess.startPrometheus(
-                Generation.CURRENT.prometheus(),
-                "{}",
-                folder,
-                ServerProcess.freePort(),
-                Recordings.RETENTION);
+    try (ServerProcess server = serve(recording);
         UndatedRelay relay = new UndatedRelay(server.uri());
         PrometheusSource source =
             PrometheusSource.at(relay.uri())
                 .withDeadline(Polling.PATIENCE)
                 .withHistoryDeadline(Polling.PATIENCE)) {
-      SampleSource before = SourceClocks.pin(source, calm);
-      ClusterDraft first = ClusterDraft.of(cluster, before, Map.of());
-      Cluster unfitted = load(first.text());
-      ClusterDraft draft = first.fittedTo(unfitted, before.fetch(unfitted.plan()));
+      ClusterDraft draft = init(cluster, SourceClocks.pin(source, calm));
       PrometheusSource during = SourceClocks.pin(source, outage);
       ClusterStatus status = during.lookBack(load(draft.text()).evaluate(during));
 
@@ -105,6 +100,55 @@ class GuideIT {
         assertLeftOutMountIsNoTarget(draft, during);
       }
     }
+  }
+
+  /** Runs the commands of the page's first section, and makes its edits, in their order. */
+  @Test
+  void correctAnAlert_onThePress_correctsAFalsePage() throws Exception {
+    TestSize.skipUnlessFull();
+    Instant calm = Instant.parse("2027-01-01T10:02:50Z");
+    Clock clock = Clock.fixed(Instant.parse("2027-01-01T10:07:00Z"), ZoneOffset.UTC);
+    try (ServerProcess server = serve("press/cluster");
+        UndatedRelay relay = new UndatedRelay(server.uri());
+        PrometheusSource source = PrometheusSource.at(relay.uri()).withDeadline(Polling.PATIENCE)) {
+      ClusterDraft draft = init("press", SourceClocks.pin(source, calm));
+      load(draft.text());
+      Files.writeString(
+          folder.resolve("client.yaml"), "servers: ['%s']\ndeadline: 5m".formatted(server.uri()));
+
+      List<String> blocks = blocksOf(page(LOOP_PAGE).split("\n## ", 2)[0]);
+      assertThat(blocks).filteredOn(block -> block.startsWith("$ ")).hasSize(5);
+      for (String block : blocks) {
+        if (block.startsWith("$ panopticon ")) {
+          String[] shown = block.substring("$ panopticon ".length()).split("\n", 2);
+          CommandRun ran = CommandRun.inFolder(folder, clock, Map.of(), shown[0].split(" ", -1));
+          assertThat(ran.out()).as(ran.err()).matches(pattern(shown[1]));
+        } else if (EDIT.matcher(block).find()) {
+          edited(draft, block);
+        } else {
+          Path test = folder.resolve("tests/kubernetes-2027-01-01-100415.yaml");
+          String step = block.strip();
+          Files.writeString(
+              test, Files.readString(test).replace(step.replace("warning", "critical"), step));
+        }
+      }
+    }
+  }
+
+  private ServerProcess serve(String recording) throws IOException, InterruptedException {
+    Recordings.unpack(ROOT.resolve("testing/recorded-days/" + recording + ".tar.xz"), folder);
+    return ServerProcess.startPrometheus(
+        Generation.CURRENT.prometheus(),
+        "{}",
+        folder,
+        ServerProcess.freePort(),
+        Recordings.RETENTION);
+  }
+
+  private ClusterDraft init(String cluster, SampleSource source) throws Exception {
+    ClusterDraft first = ClusterDraft.of(cluster, source, Map.of());
+    Cluster unfitted = load(first.text());
+    return first.fittedTo(unfitted, source.fetch(unfitted.plan()));
   }
 
   private void assertExceptionsApplyToOneMachine(ClusterDraft draft) throws IOException {
@@ -255,7 +299,11 @@ class GuideIT {
   }
 
   private static List<String> blocks(String name) throws IOException {
-    return BLOCK.matcher(page(name)).results().map(one -> one.group(1)).toList();
+    return blocksOf(name.equals(LOOP_PAGE) ? page(name).split("\n## ", 2)[1] : page(name));
+  }
+
+  private static List<String> blocksOf(String text) {
+    return BLOCK.matcher(text).results().map(one -> one.group(1)).toList();
   }
 
   private static Object merged(Object written, Object edit) {

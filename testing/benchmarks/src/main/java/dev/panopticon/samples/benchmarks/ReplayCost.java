@@ -14,6 +14,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Compares the processor time of replays and polls with that of an earlier jar of the command. */
 public final class ReplayCost {
@@ -28,7 +29,6 @@ public final class ReplayCost {
 
   private static final int CALM_WATCHES = 10;
   private static final int WORKLOADS = 30;
-  private static final Duration SITE_PERIOD = Duration.ofHours(3);
 
   /** The options of the launcher, for short commands and for a replay of days. */
   private static final String SHORT_RUN = "-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5";
@@ -41,6 +41,13 @@ public final class ReplayCost {
       time "$1" $2 -XX:+UseSerialGC -jar "$3" replay cluster.yaml --prometheus "$4" \\
           --from "$5" --to "$6" --step 15s --deadline 10m >out 2>&1 || { cat out; exit 1; }
       """;
+
+  private static final String INIT =
+      """
+      cd "$0" && "$1" -XX:TieredStopAtLevel=1 -jar "$2" init --cluster site --prometheus "$3" --deadline 5m
+      """;
+
+  private static final Pattern PAGES = Pattern.compile("The pager would have got (\\d+ pages?)");
 
   private final Path folder;
   private final ServerProcess server;
@@ -75,35 +82,42 @@ public final class ReplayCost {
    * Prints a table. Run it from the root of the repository, with Prometheus 3 on the path.
    *
    * @param args the earlier {@code panopticon.jar}, and optionally {@code polls} to leave out the
-   *     replays
+   *     replays, or a number of hours to replay only that much of the week of 30 workloads
    */
   public static void main(String[] args) throws IOException, InterruptedException {
-    boolean isOnlyPolls = args.length == 2 && args[1].equals("polls");
-    if ((args.length != 1 && !isOnlyPolls) || !Files.isRegularFile(Path.of(args[0]))) {
-      throw new IllegalArgumentException("give the panopticon.jar of an earlier commit");
+    String part = args.length == 2 ? args[1] : "";
+    if (args.length < 1
+        || args.length > 2
+        || !part.matches("|polls|[1-9]\\d{0,2}")
+        || !Files.isRegularFile(Path.of(args[0]))) {
+      throw new IllegalArgumentException(
+          "give the panopticon.jar of an earlier commit, and optionally 'polls' or some hours");
     }
-    run(Path.of(args[0]), isOnlyPolls, System.out);
+    run(Path.of(args[0]), part, System.out);
   }
 
-  private static void run(Path earlier, boolean isOnlyPolls, PrintStream out)
+  private static void run(Path earlier, String part, PrintStream out)
       throws IOException, InterruptedException {
     Results results = new Results();
     results.section("Replays, compared with an earlier commit");
-    try (TempFolder folder = TempFolder.create();
-        ServerProcess server = PollCost.serveCampus(folder.path())) {
-      ReplayCost campus = new ReplayCost(folder.path(), server);
-      campus.comparePolls(results, earlier);
-      if (!isOnlyPolls) {
-        campus.compareReplays(results, earlier);
+    if (part.isEmpty() || part.equals("polls")) {
+      try (TempFolder folder = TempFolder.create();
+          ServerProcess server = PollCost.serveCampus(folder.path())) {
+        ReplayCost campus = new ReplayCost(folder.path(), server);
+        campus.comparePolls(results, earlier);
+        if (part.isEmpty()) {
+          campus.compareReplays(results, earlier);
+        }
       }
     }
-    if (!isOnlyPolls) {
+    if (!part.equals("polls")) {
+      Duration period = part.isEmpty() ? WEEK : Duration.ofHours(Long.parseLong(part));
       Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
       try (TempFolder folder = TempFolder.create();
           ServerProcess server =
-              SiteHistory.onKubernetes(Instrumentation.SPRING, WORKLOADS)
+              SiteHistory.twoWeeksOnKubernetes(Instrumentation.SPRING, WORKLOADS)
                   .serve(folder.path(), now)) {
-        new ReplayCost(folder.path(), server).measureSite(results, now);
+        new ReplayCost(folder.path(), server).compareSite(results, earlier, period, now);
       }
     }
     out.print(results.text());
@@ -177,13 +191,27 @@ public final class ReplayCost {
         "with a week, compared with none", withWeek.millis() / current.millis(), 2, " x");
   }
 
-  private void measureSite(Results results, Instant now) throws IOException, InterruptedException {
-    Cost unused = new CostMeter(folder, server, 512).patientCommand("init --cluster site");
-    Instant from = now.minus(SITE_PERIOD).plus(SimulatedWatch.INTERVAL);
-    Load hours = replay(ColdStart.JAR, LONG_RUN, from, now);
-    results.row("three hours of 30 workloads", hours.text());
-    double minutes = hours.millis() * (double) WEEK.dividedBy(SITE_PERIOD) / 60_000;
-    results.atMost("a week of them, extrapolated", minutes, 10, " min");
+  private void compareSite(Results results, Path earlier, Duration period, Instant now)
+      throws IOException, InterruptedException {
+    String unused =
+        ExportCost.output(
+            "bash", "-c", INIT, folder, ColdStart.JAVA, earlier.toAbsolutePath(), server.uri());
+    String what = period.toHours() + " hours of 30 workloads";
+    Load old = replay(earlier, LONG_RUN, now.minus(period), now);
+    results.row(what + ", earlier", old.text() + ", " + pages());
+    Load current = replay(ColdStart.JAR, LONG_RUN, now.minus(period), now);
+    results.row(what, current.text() + ", " + pages());
+    results.atMost(what + ", compared", current.millis() / old.millis(), 0.25, " x");
+  }
+
+  /** Returns the pages of the last replay, which show that it has seen the outages. */
+  private String pages() throws IOException {
+    return PAGES
+        .matcher(Files.readString(folder.resolve("out")))
+        .results()
+        .map(found -> found.group(1))
+        .findFirst()
+        .orElseThrow();
   }
 
   private Load replay(Path jar, String options, Instant from, Instant to)

@@ -167,7 +167,11 @@ final class SiteHistory {
   }
 
   private SiteHistory(
-      Instrumentation kind, int services, boolean isOnKubernetes, List<String> clusters, Course course) {
+      Instrumentation kind,
+      int services,
+      boolean isOnKubernetes,
+      List<String> clusters,
+      Course course) {
     this.course = course;
     this.clusters = clusters;
     this.kind = kind;
@@ -255,7 +259,12 @@ final class SiteHistory {
     StorageBlock.write(data, series, startMillis, course.recentBlockStart(), course.end());
     String noCompaction = "--storage.tsdb.max-block-duration=2h";
     return ServerProcess.startPrometheus(
-        ExportCost.program("prometheus"), "", folder, ServerProcess.freePort(), noCompaction, "--storage.tsdb.retention.time=30d");
+        ExportCost.program("prometheus"),
+        "",
+        folder,
+        ServerProcess.freePort(),
+        noCompaction,
+        "--storage.tsdb.retention.time=30d");
   }
 
   private void addInstance(String target, int service, int services) {

@@ -93,7 +93,8 @@ public final class PastWatch {
   /** Returns the status that a watch would have had at a moment. */
   public ClusterStatus statusAt(Cluster cluster, Instant moment) {
     ClusterStatus status = statusAt(cluster, moment, LEAD);
-    // The first ratings of a replay take effect at once, so a long hold time needs an earlier start.
+    // The first ratings of a replay take effect at once, so a long hold time needs an earlier
+    // start.
     Duration longestHold =
         status.components().stream()
             .flatMap(component -> component.checks().stream())

@@ -1,6 +1,5 @@
 package dev.panopticon.samples.cli.replay;
 
-import java.util.stream.Collectors;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.internal.lazy.Memoized;
 import dev.panopticon.core.sample.Labels;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The incidents of a replay, compared with the team's own alerts.

@@ -63,7 +63,10 @@ final class ComparisonText {
       lines.add(
           critical == 0
               ? "None of your critical alerts %s in this period."
-                  .formatted(alerts(one -> one.alert().isCritical()).isEmpty() ? "fired" : "began or ended")
+                  .formatted(
+                      alerts(one -> one.alert().isCritical()).isEmpty()
+                          ? "fired"
+                          : "began or ended")
               : "Panopticon would have paged for %s of your %s."
                   .formatted(critical - unknown.size(), Text.count(critical, "critical alert")));
     }
@@ -86,7 +89,8 @@ final class ComparisonText {
             !one.alert().isCritical()
                 && (one.outcome() == Outcome.NOT_RAISED
                     || one.outcome() == Outcome.UNKNOWN_SUBJECT));
-    summary("Firing all the time, and not compared: ", one -> one.outcome() == Outcome.ALWAYS_FIRING);
+    summary(
+        "Firing all the time, and not compared: ", one -> one.outcome() == Outcome.ALWAYS_FIRING);
   }
 
   private void summary(String heading, Predicate<Theirs> filter) {

@@ -1,31 +1,16 @@
 package dev.panopticon.samples.cli.replay;
 
-import dev.panopticon.samples.cli.past.RelativeInstant;
-import dev.panopticon.samples.cli.past.PastWatch;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
-import java.util.Objects;
-import java.util.Optional;
 import dev.panopticon.core.cluster.Cluster;
-import dev.panopticon.core.cluster.ClusterStatus;
-import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.sample.SampleSource;
 import dev.panopticon.core.sample.Snapshot;
-import dev.panopticon.core.watch.Round;
-import dev.panopticon.core.watch.StatusTracker;
-import dev.panopticon.core.watch.Timeline;
-import dev.panopticon.prometheus.PrometheusSource;
-import dev.panopticon.prometheus.Replay;
-import dev.panopticon.prometheus.internal.alerting.NotificationCount;
 import dev.panopticon.samples.cli.input.OutputFormat;
 import dev.panopticon.samples.cli.input.QueryOptions;
 import dev.panopticon.samples.cli.input.ReloadedRules;
 import dev.panopticon.samples.cli.input.RuleOptions;
 import dev.panopticon.samples.cli.output.ProgressBar;
 import dev.panopticon.samples.cli.output.Shell;
+import dev.panopticon.samples.cli.past.PastWatch;
+import dev.panopticon.samples.cli.past.RelativeInstant;
 import dev.panopticon.samples.cli.status.StatusOptions;
 import dev.panopticon.samples.cli.watch.TransitionText;
 import dev.panopticon.samples.options.CheckSetting;
@@ -35,19 +20,21 @@ import dev.panopticon.samples.options.ExitCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** {@code panopticon replay}: rates clusters in the past. */
 @Command(
@@ -107,7 +94,8 @@ public final class ReplayCommand implements Callable<Integer> {
       names = "--step",
       paramLabel = "TIME",
       converter = DurationConverter.class,
-      description = "The time between two snapshots, such as 15s or 5m. Default: 1m, or 15s for a test.")
+      description =
+          "The time between two snapshots, such as 15s or 5m. Default: 1m, or 15s for a test.")
   private @Nullable Duration step;
 
   @Option(
@@ -148,7 +136,7 @@ public final class ReplayCommand implements Callable<Integer> {
   private static final String QUICK =
       """
       This replay rated most checks once a minute while nothing changed. It finds each fault that outlasts its hold time.
-      It can miss briefer ones that add up, and pods that were stuck for under a minute. To see those, add --every-step.
+      It can miss requests that fail or are slow for seconds, again and again. To see those, add --every-step.
       """;
 
   private final AtomicBoolean isAnswered = new AtomicBoolean();
@@ -265,8 +253,7 @@ public final class ReplayCommand implements Callable<Integer> {
   private void requireFewSteps(long steps) {
     if (steps > MAX_STEPS) {
       throw CommandException.usage(
-          "%,d steps are too many, at most %,d are possible"
-              .formatted(steps, MAX_STEPS),
+          "%,d steps are too many, at most %,d are possible".formatted(steps, MAX_STEPS),
           "Use a shorter period, or a longer --step.");
     }
   }

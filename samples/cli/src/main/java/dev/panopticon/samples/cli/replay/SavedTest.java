@@ -16,12 +16,12 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Collections;
-import java.util.NavigableMap;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import picocli.CommandLine.TypeConversionException;
 
 /** What {@code --save-test} names: the incident at a moment, or some components. */
@@ -43,6 +43,11 @@ final class SavedTest {
   SavedTest(String wanted, Instant now) {
     this.wanted = wanted;
     this.moment = moment(wanted).map(one -> one.resolve(now));
+    if (moment.filter(now::isBefore).isPresent()) {
+      throw CommandException.usage(
+          "--save-test must not be in the future, was " + wanted,
+          "Copy the moment from an incident of a replay.");
+    }
   }
 
   private static Optional<RelativeInstant> moment(String text) {
@@ -51,7 +56,8 @@ final class SavedTest {
     } catch (TypeConversionException noMoment) {
       if (text.contains(":")) {
         throw CommandException.usage(
-            "--save-test " + noMoment.getMessage(), "Copy the moment from an incident of a replay.");
+            "--save-test " + noMoment.getMessage(),
+            "Copy the moment from an incident of a replay.");
       }
       return Optional.empty();
     }
@@ -77,9 +83,15 @@ final class SavedTest {
     }
   }
 
-  /** Writes the test into the folder {@code tests} beside the rules, says so, and returns the file. */
+  /**
+   * Writes the test into the folder {@code tests} beside the rules, says so, and returns the file.
+   */
   Path write(
-      Shell shell, Path rules, Map<String, String> parameters, ReplayedCluster past, PastWatch watch) {
+      Shell shell,
+      Path rules,
+      Map<String, String> parameters,
+      ReplayedCluster past,
+      PastWatch watch) {
     Content content = moment.map(at -> ofIncident(at, past)).orElseGet(() -> ofComponents(past));
     String name = content.components().get(0) + "-" + IN_NAME.format(moment.orElse(content.from()));
     Path file = rules.resolveSibling("tests").resolve(name + ".yaml");

@@ -1,21 +1,21 @@
 package dev.panopticon.samples.cli.status;
 
-import dev.panopticon.samples.options.CommandException;
-import dev.panopticon.samples.cli.past.RelativeInstant;
-import org.jspecify.annotations.Nullable;
-import java.time.temporal.ChronoUnit;
-import java.time.Instant;
 import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.samples.cli.output.Colours;
 import dev.panopticon.samples.cli.output.Shell;
+import dev.panopticon.samples.cli.past.RelativeInstant;
+import dev.panopticon.samples.options.CommandException;
 import dev.panopticon.samples.options.MaintenanceFile;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -1,6 +1,5 @@
 package dev.panopticon.samples.cli.status;
 
-import dev.panopticon.samples.cli.past.PastWatch;
 import dev.panopticon.core.check.NodeMaintenance;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
@@ -16,6 +15,7 @@ import dev.panopticon.samples.cli.input.RuleOptions;
 import dev.panopticon.samples.cli.input.SourceOptions;
 import dev.panopticon.samples.cli.output.ProgressLine;
 import dev.panopticon.samples.cli.output.Shell;
+import dev.panopticon.samples.cli.past.PastWatch;
 import dev.panopticon.samples.options.CommandException;
 import dev.panopticon.samples.options.ExitCode;
 import dev.panopticon.samples.options.SampleFeed;

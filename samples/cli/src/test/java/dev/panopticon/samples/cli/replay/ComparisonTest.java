@@ -27,6 +27,7 @@ import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -197,6 +198,20 @@ class ComparisonTest {
     assertThat(json(comparison)).contains("\"failure\"").doesNotContain("\"missed\"", "true");
   }
 
+  @Test
+  void alertThatFiresWheneverTheServerHasSamples_isNotCompared() throws IOException {
+    Past young =
+        new Past(
+            (query, minute) -> minute < 100 ? Answer.noData("no scrapes") : samples(query, minute));
+
+    Comparison comparison =
+        compare(RULES.formatted("job=\"db\"", "critical"), young, firing("team=ops", 101, 300));
+
+    assertThat(comparison.alerts())
+        .extracting(Comparison.Theirs::outcome)
+        .containsExactly(Comparison.Outcome.ALWAYS_FIRING);
+  }
+
   private static String json(Comparison comparison) {
     return JsonText.print(json -> new ComparisonJson(json).write(comparison));
   }
@@ -214,8 +229,12 @@ class ComparisonTest {
   }
 
   private Comparison compare(String rules, IntFunction<Answer> alerts) throws IOException {
+    return compare(rules, new Past(ComparisonTest::samples), alerts);
+  }
+
+  private Comparison compare(String rules, Past samples, IntFunction<Answer> alerts)
+      throws IOException {
     Cluster cluster = RuleFiles.load(Files.writeString(folder.resolve("shop.yaml"), rules));
-    Past samples = new Past(ComparisonTest::samples);
     List<ReplayedIncident> incidents = new ArrayList<>();
     ObservedTime observed = new ObservedTime();
     Timeline.discovering(

@@ -201,7 +201,11 @@ class LookBackIT {
   private Cluster init(PrometheusSource source, Instant calm) throws Exception {
     SampleSource then =
         queries ->
-            source.range(calm, calm, PastWatch.INTERVAL).snapshots(queries).findFirst().orElseThrow();
+            source
+                .range(calm, calm, PastWatch.INTERVAL)
+                .snapshots(queries)
+                .findFirst()
+                .orElseThrow();
     ClusterDraft draft = ClusterDraft.of("site", then, Map.of());
     Cluster first = RuleFiles.load(Files.writeString(file(), draft.text()));
     return RuleFiles.load(

@@ -37,9 +37,18 @@ class ReplayCommandTest {
 
                 ALERTS and GRAFANA_ALERTS have none of your own alerts in this period, so nothing was compared.
 
+                Incidents:
+                  2026-01-01T12:00:00Z  10m  critical  The check "It answers" of Web fails on b (0 instead of 1). This affects shop.
+                    panopticon status src/test/resources/pair.yaml --prometheus URL --at 2026-01-01T12:00:00Z
+                To keep one as a rule test: panopticon replay src/test/resources/pair.yaml --prometheus URL --save-test MOMENT
+
                 The pager would have got 1 page and 0 warnings:
                   web-critical/answers: 1 page and 0 warnings; it has no parameter, so change its 'healthy' or 'for'
                 A watch also sees shorter faults. To count them, add --step 15s.
+
+                The worst rating in each 2m (. healthy, - warning, ? unknown, # critical):
+                  web-critical  ..............................#####.........................
+                  shop          ..............................#####.........................
 
                 Time in each rating:
                   cluster: healthy 91.66 %, critical 8.34 %, 1 incident of 10m
@@ -59,6 +68,45 @@ class ReplayCommandTest {
   }
 
   @Test
+  void replay_inAPipe_listsTheTransitionsUnlessToldNotTo() throws IOException {
+    String outage = "2026-01-01T12:00:00Z pair is critical, was healthy";
+
+    assertThat(remembered("--from", FROM, "--to", TO).out()).contains(outage);
+    assertThat(remembered("--from", FROM, "--to", TO, "--transitions=false").out())
+        .doesNotContain(outage);
+  }
+
+  @Test
+  void replay_ofALongPeriod_saysWhatItCanMiss_unlessEveryStepIsRated() throws IOException {
+    String from = "--from=2026-01-01T09:00:00Z";
+    String quick = remembered(from, "--to", TO, "--step=15s").out();
+    String full = remembered(from, "--to", TO, "--step=15s", "--every-step").out();
+
+    assertThat(quick).contains("1 page", "add --every-step");
+    assertThat(quick.replaceAll("(?s)This replay rated.*--every-step\\.\n", "")).isEqualTo(full);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --save-test=2026-01-01T11:30:00Z         | no component had an incident at 2026-01-01T11:30:00Z
+          --save-test=12:00                        | --save-test must be a time such as
+          --save-test=shop                         | missing required option: '--from=MOMENT'
+          --save-test=shops --from=1h              | there is no component 'shops'
+          --save-test=shop --from=7h               | a test can cover at most 6 hours
+          --save-test=shop --from=1h --format=json | --save-test needs one cluster, and has no --format
+          --save-test=2026-01-03T00:00:00Z         | --save-test must not be in the future
+          """)
+  void saveTest_wrongArguments_toldWhy(String arguments, String message) throws IOException {
+    CommandRun ran = remembered(arguments.split(" ", -1));
+
+    assertThat(ran.exitCode()).isEqualTo(64);
+    assertThat(ran.err()).contains(message);
+  }
+
+  @Test
   void replay_withoutTrouble_sharesAlone() throws IOException {
     assertThat(remembered("--from", "3h", "--to", "2h", "--step", "1h").out())
         .isEqualTo(
@@ -72,8 +120,7 @@ class ReplayCommandTest {
 
             Time in each rating:
               cluster: healthy 100 %
-              web-critical: healthy 100 %
-              shop: healthy 100 %
+              always healthy: web-critical, shop
             """);
   }
 
@@ -275,9 +322,11 @@ class ReplayCommandTest {
 
   private static CommandRun remembered(String... args) throws IOException {
     try (RangeServer server = RangeServer.start()) {
-      return replay(
-          Stream.concat(Stream.of("--prometheus", server.url()), Arrays.stream(args))
-              .toArray(String[]::new));
+      CommandRun ran =
+          replay(
+              Stream.concat(Stream.of("--prometheus", server.url()), Arrays.stream(args))
+                  .toArray(String[]::new));
+      return new CommandRun(ran.exitCode(), ran.out().replace(server.url(), "URL"), ran.err());
     }
   }
 
