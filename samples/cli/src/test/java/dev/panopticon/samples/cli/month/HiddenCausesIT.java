@@ -151,6 +151,7 @@ class HiddenCausesIT {
     try (SiteServer server = new SiteServer(site, folder)) {
       String rules = server.init(month.start());
       List<Seen> rounds = server.replay(rules, month.start(), month.now());
+      server.assertQuickReplayPagesAlike(rules, month.start(), month.now());
       month.countBlameRules("hidden-causes", server, rounds);
       assertThat(server.unpaged()).isEmpty();
       return month.judge("hidden-causes", rules, rounds);
