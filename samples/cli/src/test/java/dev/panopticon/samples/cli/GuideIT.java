@@ -121,7 +121,11 @@ class GuideIT {
       for (String block : blocks) {
         if (block.startsWith("$ panopticon ")) {
           String[] shown = block.substring("$ panopticon ".length()).split("\n", 2);
-          CommandRun ran = CommandRun.inFolder(folder, clock, Map.of(), shown[0].split(" ", -1));
+          String[] words =
+              shown[0].equals("test tests")
+                  ? new String[] {"test", folder.resolve("tests").toString()}
+                  : shown[0].split(" ", -1);
+          CommandRun ran = CommandRun.inFolder(folder, clock, Map.of(), words);
           assertThat(ran.out()).as(ran.err()).matches(pattern(shown[1]));
         } else if (EDIT.matcher(block).find()) {
           edited(draft, block);

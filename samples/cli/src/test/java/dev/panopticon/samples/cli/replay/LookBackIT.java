@@ -96,7 +96,7 @@ class LookBackIT {
           """)
   void savedTestOfEachPage_passesWithoutAServer_andFailsWithoutItsCheck(
       String recording, Instant calm, int minutes) throws Exception {
-    TestSize.skipUnlessFullOr(recording, "hotel/lane2");
+    TestSize.skipUnlessFullOr(recording, "hotel/lane4");
     Map<Page, Path> tests = new LinkedHashMap<>();
     try (ServerProcess server = serve(recording);
         PrometheusSource source = patient(server)) {
@@ -129,9 +129,14 @@ class LookBackIT {
       CommandRun asWritten = run(test.getValue(), written);
       // A test that names the check is rejected without it, so a milder edit must make it fail too.
       CommandRun off = run(test.getValue(), edited(written, check, "enabled", false));
-      CommandRun mild = run(test.getValue(), edited(written, check, "at-most", "warning"));
+      CommandRun mild =
+          run(
+              test.getValue(),
+              check.endsWith("/up") // packs do not let this one be limited
+                  ? edited(written, check, "healthy", "value >= 0")
+                  : edited(written, check, "at-most", "warning"));
       if (asWritten.exitCode() != 0 || off.exitCode() == 0 || mild.exitCode() != 1) {
-        mistakes.add("%s: %s, off: %s, warning: %s".formatted(test, asWritten, off, mild));
+        mistakes.add("%s: %s, off: %s, milder: %s".formatted(test, asWritten, off, mild));
       }
     }
     assertThat(mistakes).isEmpty();
