@@ -15,8 +15,7 @@ public final class VerdictOptions {
   @Option(
       names = VERDICTS,
       paramLabel = "URL",
-      description =
-          "Reads the ratings recorded by exported rules. Takes a server URL or a client file.")
+      description = "A server or client file with exported verdicts.")
   private @Nullable String store;
 
   /** Returns whether the option is given. */

@@ -28,10 +28,9 @@ import picocli.CommandLine.Option;
     customSynopsis =
         "panopticon status RULES... [--set NAME=VALUE]... [--root DIR]%n"
             + "       (--samples DIR|FILE | --prometheus URL | --client FILE |%n"
-            + "        --verdicts URL [--cluster NAME]...) [--no-query-merging]%n"
+            + "        --verdicts URL [--cluster NAME]...) [--no-query-merging] [--at MOMENT]%n"
             + "       [--deadline TIME] [--max-age TIME] [--replica-label NAME]... [--hold]%n"
-            + "       [--maintenance FILE] [--only ID]... [--format text|json|nagios] [-v]%n"
-            + "       [--at MOMENT]",
+            + "       [--maintenance FILE] [--only ID]... [--format text|json|nagios] [-v]",
     exitCodeListHeading = "%nExit codes, for the worst cluster:%n",
     exitCodeList = {
       "0:healthy",
@@ -46,7 +45,6 @@ import picocli.CommandLine.Option;
     footerHeading = "%nExamples, in the folder of 'panopticon init':%n",
     footer = {
       "  panopticon status -v",
-      "  panopticon status --at 2026-11-24T03:12:45Z",
       "  panopticon status cluster.yaml --client client.yaml --format nagios",
       "With --format nagios, every error prints one line and exits with 3."
     })
@@ -83,9 +81,7 @@ public final class StatusCommand implements Callable<Integer> {
       names = "--at",
       paramLabel = "MOMENT",
       converter = RelativeInstant.Converter.class,
-      description =
-          "Shows the status that a watch would have had then, with hold times:"
-              + " 2026-11-24T03:12:45Z, or an age such as 30m.")
+      description = "Rates the past: 2026-11-24T03:12:45Z, or 30m.")
   private @Nullable RelativeInstant at;
 
   public StatusCommand(Shell shell) {
