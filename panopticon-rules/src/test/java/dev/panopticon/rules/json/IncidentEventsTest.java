@@ -113,7 +113,8 @@ class IncidentEventsTest {
 
   @Test
   void watch_thatStartsAfterTheRepair_tellsALateListenerOfTheEnd() throws InterruptedException {
-    play("30 db=1 600 db=0");
+    play("30 db=1 600 db=0 30");
+    assertThat(events).hasSize(1);
     now = now.plusSeconds(60);
 
     try (Watch watch = Panopticon.of(RULES, queries -> snapshot()).from(state).start()) {

@@ -274,7 +274,7 @@ class TrackerStateJsonTest {
         "\"db/lag\" | \"db/\" | line 3, column 12: subjects[0].subject is not valid: a subject must"
             + " be cluster, COMPONENT or COMPONENT/CHECK, was \"db/\"",
         "\"db/lag\" | \"db\" | line 4, column 26: subjects[0].check is an unknown key; known keys:"
-            + " subject, now, before, told, acknowledgement",
+            + " subject, now, before, told, acknowledgement, measured",
         "11:00:00Z | 13:00:00Z | line 3, column 55: subjects[0].now.since must be not later than"
             + " 2026-01-01T12:00:00Z, was \"2026-01-01T13:00:00Z\"",
         "2026-01-01T11 | noon | line 3, column 55: subjects[0].now.since must be an instant like"

@@ -95,7 +95,7 @@ class AlertSeveritiesIT {
           guess                  | redis=2 errors=2 +3                      | redis critical, app critical with redis
           silent exporter        | db=2 errors=2 +1; search=2 +1             | db critical; db critical, search critical
           guess is less severe   | redis=1 errors=2 +3                      | redis warning, app critical
-          aftermath              | redis=2 errors=2 +3; redis=0 +1; errors=0 +1 | redis critical, app critical with redis; redis critical, app critical with redis; none
+          aftermath              | redis=2 errors=2 +3; redis=0 +1; errors=0 +2 | redis critical, app critical with redis; redis critical, app critical with redis; none
           aftermath of a warning | db=2 errors=2 +3; db=1 +1; errors=0 +1   | db critical; db critical; db warning
           aftermath and restart  | db=2 errors=2 +3; db=0 restart +1        | db critical; db critical
           aftermath is too long  | db=2 errors=2 +3; db=0 +5                | db critical; app critical
@@ -174,6 +174,7 @@ class AlertSeveritiesIT {
       String repairs, boolean isCalledResolved) {
     List.of("+1", "mute:redis", "redis=2", "errors=2", "+9").forEach(this::run);
     List.of(repairs.split(" ", -1)).forEach(this::run);
+    run("+1"); // a failure that has paged must pass for two scrapes
 
     String summary = round().state().incidents().get(0).summary();
 
