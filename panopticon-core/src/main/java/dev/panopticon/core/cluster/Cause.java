@@ -1,7 +1,9 @@
 package dev.panopticon.core.cluster;
 
+import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.cluster.LostNodeFinder.Loss;
+import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
@@ -13,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -227,7 +230,26 @@ public final class Cause {
    * empty if that is not measured, or if only other causes harm them.
    */
   public String users() {
-    return sentences.users(Set.copyOf(harmed())::contains);
+    return sentences.users(checksOf(Set.copyOf(harmed())));
+  }
+
+  /**
+   * Selects the checks of some components that fail because of this cause. A proxy may fail for
+   * several causes at once, and a check that they share does not show what one of them does.
+   */
+  private BiPredicate<String, CheckStatus> checksOf(Set<String> ids) {
+    List<String> own = components();
+    return (id, check) -> {
+      if (!ids.contains(id)) {
+        return false;
+      }
+      List<String> causes = status.diagnosis().causes(id, fault -> check.equals(fault.check()));
+      boolean isProxy =
+          status.component(id).orElseThrow().component().position().kind() == Kind.PROXY;
+      return own.contains(id)
+          || own.containsAll(causes)
+          || (!isProxy && !Collections.disjoint(own, causes));
+    };
   }
 
   /**
@@ -249,7 +271,7 @@ public final class Cause {
   public String title() {
     Set<String> ids = new HashSet<>(components());
     ids.addAll(affected());
-    Harm harm = isSource() ? null : Harm.among(ids, status).orElse(null);
+    Harm harm = isSource() ? null : Harm.among(checksOf(ids), status).orElse(null);
     if (harm == null
         || (!isNodes() && harm.id().equals(id()))
         || sentence().startsWith(sentences.describe(harm))) { // a copy of the proxy's check

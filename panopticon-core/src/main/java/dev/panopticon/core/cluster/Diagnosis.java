@@ -1,6 +1,7 @@
 package dev.panopticon.core.cluster;
 
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
 import java.util.ArrayList;
@@ -286,14 +287,28 @@ final class Diagnosis {
     List<Trouble> roots = upcoming.rootsOf(symptom);
     return roots.contains(cause)
         && upcoming.isGuess(cause, symptom)
-        && isExplainedInEffect(symptom)
-        && roots.stream()
+        && Stream.concat(
+                isExplainedInEffect(symptom) ? roots.stream() : Stream.empty(),
+                lostInstancesBehind(symptom))
             .anyMatch(
                 other ->
                     other.check() != null
                         && other.isCritical()
                         && !isWaiting(other)
                         && !other.component().equals(cause.component()));
+  }
+
+  /**
+   * Returns the unexplained losses of instances of the service that is blamed for a symptom. They
+   * are a cause too, although no rule links the faults of one component.
+   */
+  private Stream<Trouble> lostInstancesBehind(Trouble symptom) {
+    String id = symptom.component().id();
+    List<String> blamed = causes(id, one -> Objects.equals(one.check(), symptom.check()));
+    return upcoming.graph.roots().stream()
+        .filter(one -> one.isOwn() && !one.isSymptom())
+        .filter(one -> one.means(Meaning.PODS) || one.showsOnlyAbsence())
+        .filter(one -> one.causeId().equals(id) || blamed.contains(one.causeId()));
   }
 
   /** A symptom that only a waiting fault explains would itself be reported as a cause. */

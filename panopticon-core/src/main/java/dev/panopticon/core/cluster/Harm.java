@@ -5,9 +5,9 @@ import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.rating.Rating;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /** The failing check that shows best what users suffer, under a name that they know. */
 record Harm(ComponentStatus component, CheckStatus check) {
@@ -19,13 +19,12 @@ record Harm(ComponentStatus component, CheckStatus check) {
           .thenComparing(harm -> StatusSummary.failedShare(harm.check()).isPresent())
           .thenComparing(harm -> Signs.isOfSites(harm.check().check()));
 
-  /** Returns the harm among some components. Of equals, it is that of the one closest to users. */
-  static Optional<Harm> among(Collection<String> ids, ClusterStatus status) {
+  /** Returns the harm among some checks. Of equals, it is that of the one closest to users. */
+  static Optional<Harm> among(BiPredicate<String, CheckStatus> checks, ClusterStatus status) {
     return status.cluster().order().stream()
-        .filter(one -> ids.contains(one.id()))
         .flatMap(one -> status.component(one.id()).stream())
         .flatMap(one -> one.troubled().stream().map(check -> new Harm(one, check)))
-        .filter(Harm::isMeasuredForUsers)
+        .filter(harm -> checks.test(harm.id(), harm.check()) && harm.isMeasuredForUsers())
         .reduce((one, later) -> TELLING.compare(one, later) > 0 ? one : later);
   }
 

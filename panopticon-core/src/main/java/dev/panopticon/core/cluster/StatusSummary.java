@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -78,15 +78,15 @@ public final class StatusSummary {
    * checks would have seen them fail.
    */
   public String users() {
-    return users(id -> true);
+    return users((id, check) -> true);
   }
 
   /** Returns how the users of some components are affected. */
-  String users(Predicate<String> components) {
+  String users(BiPredicate<String, CheckStatus> checks) {
     return Text.visible(
         switch (status.service()) {
           case WORKING -> working();
-          case DEGRADED, FAILING -> worstSymptom(components).map(this::describe).orElse("");
+          case DEGRADED, FAILING -> worstSymptom(checks).map(this::describe).orElse("");
           case NOT_MEASURED -> "";
         });
   }
@@ -275,12 +275,12 @@ public final class StatusSummary {
   }
 
   /** Prefers real requests to probes, and dependents to what they depend on. */
-  private Optional<Symptom> worstSymptom(Predicate<String> components) {
+  private Optional<Symptom> worstSymptom(BiPredicate<String, CheckStatus> checks) {
     List<Symptom> symptoms = new ArrayList<>();
     for (Component component : status.cluster().order()) {
       ComponentStatus one = status.component(component.id()).orElseThrow();
       one.troubled().stream()
-          .filter(check -> components.test(component.id()))
+          .filter(check -> checks.test(component.id(), check))
           .filter(check -> check.check().isSymptom() && check.isAnswered())
           .filter(check -> check.rating() != Rating.UNKNOWN)
           // Without a counter, a missing instance says nothing about what users get.

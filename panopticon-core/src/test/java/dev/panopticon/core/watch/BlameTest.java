@@ -122,6 +122,8 @@ class BlameTest {
           an effect that is still held   | app for 120: db maybe; db | 15 > 60 db/up critical, app/errors critical > 120 db/up healthy > 15 app/errors healthy | 15 db critical > 75 db critical recovering > 195 none
           a blip is no root cause        | app for 120: db maybe; db for 60 | 15 > 30 db/up critical, app/errors critical > 30 db/up healthy > 15 app/errors healthy | ''
           a symptom confirms its cause   | app for 30: db maybe; db for 300 | 15 > 60 db/up critical, app/errors critical | 45 db critical
+          unless it has one of its own   | app: db maybe; db for 300 | 15 > 180 app/up critical > 15 app/errors critical, db/disk critical | 15 app critical
+          which the other one outlasts   | app: db maybe; db for 60 | 15 > 180 app/up critical > 90 app/errors critical, db/disk critical | 15 app critical > 255 app critical, db critical
           also a warning that gets worse | app for 30: db maybe; db for 300 | 15 > 45 app/errors warning > 30 db/up critical, app/errors critical | 45 app warning > 60 db critical
           other checks do not            | app for 30: db hard; db for 300 | 15 > 60 db/up critical, app/disk critical | 45 app critical
           nor for a later outage         | app: store maybe; store | 15 > 150 store/up critical > 15 app/errors critical | 15 store unknown > 165 app critical, store unknown

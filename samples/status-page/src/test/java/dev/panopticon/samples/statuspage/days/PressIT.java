@@ -118,6 +118,24 @@ class PressIT {
   }
 
   @Test
+  void title_whileTwoTeamsFail_namesNoRouteOfTheOther() {
+    assertThat(rounds)
+        .flatMap(round -> round.status().causes())
+        .filteredOn(cause -> cause.id().equals("wiki-mediawiki"))
+        .isNotEmpty()
+        .allSatisfy(cause -> assertThat(cause.title() + cause.users()).doesNotContain("wordpress"));
+  }
+
+  @Test
+  void twoFailedScrapesOfTheApiServer_duringTheOutageOfAWorkload_areNoCause() {
+    assertThat(between("10:07:30", "10:10:00"))
+        .flatMap(round -> round.status().causes())
+        .map(Cause::id)
+        .contains("wiki-mediawiki")
+        .doesNotContain("kubernetes");
+  }
+
+  @Test
   void exporterWithoutItsPassword_isUnknown() {
     assertThat(between("10:27:45", "10:29:28"))
         .flatMap(round -> round.status().causes())
