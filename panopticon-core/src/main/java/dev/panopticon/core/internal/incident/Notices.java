@@ -32,6 +32,7 @@ record Notices(
     }
     if (!round.mayPage(failure)
         || round.isWithin(delay(failure), failure.since)
+        || precedesOutage(failure)
         || isProbeOfAcknowledgedFailures(failure)) {
       return Notice.WAITING;
     }
@@ -44,6 +45,18 @@ record Notices(
     return isRestart(failure) || (!round.options.withAffected() && isCovered(failure))
         ? Notice.COVERED
         : Notice.ANNOUNCED;
+  }
+
+  /**
+   * After a start, a warning can take effect while an outage must still pass its hold time. The
+   * warning then waits for it, instead of notifying just before the page.
+   */
+  private boolean precedesOutage(TrackedFailure failure) {
+    return failure.severity == Rating.WARNING
+        && round.isWithin(Times.SOURCE_GRACE, failure.changedAt)
+        && round.status.component(failure.component()).stream()
+            .flatMap(component -> component.checks().stream())
+            .anyMatch(one -> one.rating() == Rating.UNKNOWN && one.freshFault() == Rating.CRITICAL);
   }
 
   /**
