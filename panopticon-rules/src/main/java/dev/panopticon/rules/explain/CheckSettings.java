@@ -299,7 +299,7 @@ final class CheckSettings {
     }
 
     private static String needed(String words, Rung rung, int expected) {
-      return expected == 0
+      return expected == 0 || rung.votesOf(expected) > expected
           ? words
           : "%s of %d = %d".formatted(words, expected, rung.votesOf(expected));
     }

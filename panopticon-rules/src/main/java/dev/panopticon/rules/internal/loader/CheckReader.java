@@ -67,7 +67,8 @@ final class CheckReader {
     Optional<Combination> combination =
         new CombinationReader(
                 context,
-                voters.map(some -> Math.max(1, some.expected())).orElse(VotersReader.MAX_VOTERS))
+                voters.map(some -> Math.max(1, some.expected())).orElse(VotersReader.MAX_VOTERS),
+                voters.filter(some -> some.mayBeMore() && !some.by().isEmpty()).isPresent())
             .read(fields);
     if (combination.orElse(null) instanceof Combination.Exactly) {
       voters.ifPresent(this::refuseExactly);

@@ -21,8 +21,9 @@ import java.util.stream.Stream;
  * Reads how the votes of a check, or the members of a component, combine to one rating.
  *
  * @param expected the number of expected voters
+ * @param mayBeMore whether that number is only a minimum of instances
  */
-record CombinationReader(Context context, int expected) {
+record CombinationReader(Context context, int expected, boolean mayBeMore) {
   private static final String EXACTLY = "exactly";
   private static final Map<String, Combination> NAMED =
       Map.of(
@@ -103,6 +104,15 @@ record CombinationReader(Context context, int expected) {
   private Optional<Combination> ladder(MappingReader fields) {
     Optional<Rung> healthy =
         fields.has("healthy") ? rung(fields.scalar("healthy")) : Optional.of(Rung.all());
+    if (mayBeMore
+        && expected == 1
+        && fields.has("warning")
+        && healthy.equals(Optional.of(Rung.all()))) {
+      // A minimum of one is not a single voter, so a warning may need more votes.
+      return new CombinationReader(context, VotersReader.MAX_VOTERS, /* mayBeMore= */ true)
+          .rung(fields.scalar("warning"))
+          .map(warning -> Combination.ladder(Rung.all(), warning));
+    }
     Optional<Rung> warning =
         fields.has("warning") ? rung(fields.scalar("warning")) : Optional.of(Rung.majority());
     if (healthy.isEmpty() || warning.isEmpty()) {

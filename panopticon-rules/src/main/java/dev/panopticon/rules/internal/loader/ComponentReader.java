@@ -378,7 +378,7 @@ final class ComponentReader {
           map.keyPlace("exactly"),
           "'exactly' counts the votes of a check; members are combined by 'healthy' and 'warning'");
     } else if (!members.isEmpty() && ids.size() == members.size() && !hasChecks) {
-      new CombinationReader(context, members.size())
+      new CombinationReader(context, members.size(), /* mayBeMore= */ false)
           .read(fields)
           .ifPresent(
               votes ->
