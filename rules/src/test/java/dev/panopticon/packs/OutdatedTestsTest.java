@@ -126,6 +126,37 @@ class OutdatedTestsTest {
     assertThat(outcome(result)).as(result.details()).isEqualTo(outcome);
   }
 
+  @ParameterizedTest
+  @CsvSource({"'', incomplete", "'recorded: 2026-11-24T03:35:00Z', failed"})
+  void savedIncident_isNotExcusedByMetricsThatItsSiteLacks(String recorded, String outcome)
+      throws IOException {
+    Files.writeString(folder.resolve("cluster.yaml"), RULES.formatted("linux-host"));
+    Path file =
+        Files.writeString(
+            folder.resolve("tests.yaml"),
+            """
+            panopticon-tests: 1
+            rules: cluster.yaml
+            %s
+            series:
+              'up{job="node",instance="a"}': 1x5
+              'up{job="node",instance="b"}': 0x5
+              'node_memory_MemAvailable_bytes{job="node",instance="a"}': 9x2 stale _x1
+              'node_memory_MemTotal_bytes{job="node",instance="a"}': 10x2 stale _x1
+            tests:
+              it:
+                parameters: { hosts: 2 }
+                steps:
+                  - { at: 1m, expect: { linux-host/memory/a: healthy } }
+                  - { at: 3m, expect: { linux-host/memory: critical } }
+            """
+                .formatted(recorded));
+
+    TestResult result = RuleTests.load(file).run().get(0);
+
+    assertThat(outcome(result)).as(result.details()).isEqualTo(outcome);
+  }
+
   @Test
   void outdatedTest_countsWhatItSkips_andFailsWhenStrict() throws IOException {
     TestResult result = answering(OLD_QUERY, 0, "cluster: warning, shop: healthy");

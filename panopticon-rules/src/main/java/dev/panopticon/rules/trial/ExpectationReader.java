@@ -200,6 +200,16 @@ record ExpectationReader(Cluster cluster, Problems problems) {
           : unknown("component", parts[0], "", known, place);
     }
     List<String> checks = component.get().checks().stream().map(Check::id).toList();
+    if (parts.length > 1
+        && !checks.contains(parts[1])
+        && cluster.isDisabled(parts[0] + "/" + parts[1])) {
+      problems.add(
+          Code.TEST_PATH,
+          PathRating.part(1, path, place),
+          "the check '%s' of %s is switched off: enable it, or remove this expectation"
+              .formatted(parts[1], parts[0]));
+      return false;
+    }
     return parts.length == 1
         || checks.contains(parts[1])
         || unknown("check", parts[1], "in " + parts[0], checks, PathRating.part(1, path, place));

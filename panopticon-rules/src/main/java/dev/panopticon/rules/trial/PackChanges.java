@@ -54,6 +54,7 @@ final class PackChanges {
   private boolean isOld;
 
   private boolean answersByName;
+  private boolean isRecorded;
 
   /** A check of a released pack. */
   private record PackCheck(
@@ -79,6 +80,11 @@ final class PackChanges {
     return isOld;
   }
 
+  /** A recording has all series that made a difference, so the lack of one excuses nothing. */
+  void noteRecording() {
+    isRecorded = true;
+  }
+
   void noteAnswerByName() {
     answersByName = true;
   }
@@ -96,7 +102,7 @@ final class PackChanges {
   /** Takes note of the families that find no members, because a new query has no answer. */
   void noteNewDiscovery(Traffic traffic) {
     Discovery found = rules.cluster().discovery().orElse(null);
-    if (found == null || found.problems().isEmpty() || isCurrent(traffic)) {
+    if (found == null || found.problems().isEmpty() || isRecorded || isCurrent(traffic)) {
       return;
     }
     for (LoadedComponent family : declared.components()) {
@@ -175,6 +181,9 @@ final class PackChanges {
       Traffic traffic,
       List<ClusterStatus> statuses,
       List<Expectation> expected) {
+    if (isRecorded) {
+      return;
+    }
     List<PackCheck> checks = checks(rules);
     checks.addAll(checksOfTemplates(checks));
     Set<Query> ofOriginals =

@@ -49,6 +49,7 @@ final class SeriesReader {
   private final boolean hasSharedSeries;
   private final Duration sharedInterval;
   private final Instant start;
+  private final boolean isRecorded;
   private final Map<Labels, List<Point>> shared = new LinkedHashMap<>();
   private final List<Scalar> sharedKeys;
   private int values;
@@ -59,9 +60,14 @@ final class SeriesReader {
     sharedInterval = interval(file, problems).orElse(Duration.ofMinutes(1));
     read(file, List.of(), shared, problems);
     start = start(file).orElse(TestSeries.START);
+    isRecorded = file.has(RECORDED);
     // Recorded series cannot be misspelt, and must outlast the checks that read them.
-    sharedKeys =
-        file.has(RECORDED) ? List.of() : file.section(SERIES).stream().map(Entry::key).toList();
+    sharedKeys = isRecorded ? List.of() : file.section(SERIES).stream().map(Entry::key).toList();
+  }
+
+  /** Returns whether the series of the file were copied from a server. */
+  boolean isRecorded() {
+    return isRecorded;
   }
 
   private static Optional<Instant> start(MappingReader file) {

@@ -329,6 +329,7 @@ final class TestFileReader {
     Map<String, Rating> assumed = Map.of();
     TestedComponents only = TestedComponents.ALL;
     Optional<PackChanges> packs = cluster.map(loaded -> rules.packChanges(parameters));
+    packs.filter(any -> shared.series().isRecorded()).ifPresent(PackChanges::noteRecording);
     if (cluster.isPresent() && given.isPresent()) {
       ChangeReader.Rules asking =
           new ChangeReader.Rules(cluster.get(), rules.written(), ofDiscovery, packs.orElseThrow());

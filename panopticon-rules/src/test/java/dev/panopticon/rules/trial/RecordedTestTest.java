@@ -100,6 +100,19 @@ class RecordedTestTest {
   }
 
   @Test
+  void expectation_ofACheckThatIsSwitchedOff_saysSo() throws IOException {
+    record(source("a"), "queue", FROM, TO).writeTo(file());
+    Files.writeString(file(), Files.readString(file()).replace("{ queue: ", "{ queue/length: "));
+    Files.writeString(
+        rules(),
+        RULES.replace(
+            "for: 1m }", "enabled: false }\n      up: { query: up, healthy: value < limit }"));
+
+    assertThatThrownBy(() -> RuleTests.verify(file()))
+        .hasMessageContaining("the check 'length' of queue is switched off");
+  }
+
+  @Test
   void periodWithoutAFault_expectsHealth() throws IOException {
     record(source("a"), "mail", FROM, TO).writeTo(file());
 
