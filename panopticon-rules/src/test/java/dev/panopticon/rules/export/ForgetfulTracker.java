@@ -18,7 +18,8 @@ import java.util.Map;
 
 /**
  * A tracker that remembers the ratings of checks, but nothing about their voters. So each vote is
- * that of a single evaluation, and a good round restarts {@code for}.
+ * that of a single evaluation, and a good round restarts {@code for}. Once {@code unknown-grace} is
+ * over, it forgets the last answer too, so a gap is rated like any other unknown result.
  */
 final class ForgetfulTracker {
   private TrackerState state = TrackerState.empty();
@@ -37,7 +38,7 @@ final class ForgetfulTracker {
       for (CheckStatus check : component.checks()) {
         checks.computeIfPresent(
             Subject.check(component.component().id(), check.check().id()),
-            (subject, memory) -> withoutVoters(memory, check));
+            (subject, memory) -> withoutVoters(memory, check, snapshot.at()));
       }
     }
     Round round =
@@ -53,7 +54,7 @@ final class ForgetfulTracker {
    * Replaces the last votes with the new ones, so that they have no effect, and ends interrupted
    * waits.
    */
-  private static CheckMemory withoutVoters(CheckMemory memory, CheckStatus now) {
+  private static CheckMemory withoutVoters(CheckMemory memory, CheckStatus now, Instant at) {
     Map<String, Rating> votes = new HashMap<>();
     now.voters().forEach(voter -> votes.put(voter.voter(), voter.rating()));
     Map<Rating, Instant> standing = new HashMap<>(memory.standing());
@@ -61,7 +62,9 @@ final class ForgetfulTracker {
     return new CheckMemory(
         memory.measured(),
         memory.evidence(),
-        memory.known(),
+        memory
+            .known()
+            .filter(last -> at.isBefore(last.at().plus(now.check().holdTimes().unknownGrace()))),
         standing,
         memory.changes(),
         memory.voters(),
