@@ -2,6 +2,7 @@
 panopticon-tests: 1
 rules: cluster.yaml
 samples: 'm{instance="one:1"} 1'
+recorded: 2026-11-24T07:00:00Z
 interval: 30s
 series: { 'm{instance="two:1"}': 1x4 }
 tests:

@@ -23,6 +23,7 @@ tests:
     expect: { a/x/one: healthy }
     explains: 1 of 3
   nobody answers:
+    only: a
     fail: { m: timeout }
     expect: { a: unknown }
   another one votes:

@@ -17,12 +17,14 @@ import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.FakeWatch;
 import dev.panopticon.core.watch.IncidentEvent;
 import dev.panopticon.core.watch.Panopticon;
+import dev.panopticon.core.watch.Timeline;
 import dev.panopticon.core.watch.Transition;
 import dev.panopticon.core.watch.Watch;
 import dev.panopticon.core.watch.WatchPool;
 import dev.panopticon.prometheus.AlertDelivery;
 import dev.panopticon.prometheus.Alertmanager;
 import dev.panopticon.prometheus.PrometheusSource;
+import dev.panopticon.prometheus.Replay;
 import dev.panopticon.prometheus.access.Access;
 import dev.panopticon.prometheus.access.Secret;
 import dev.panopticon.prometheus.scrape.ScrapeJob;
@@ -33,12 +35,14 @@ import dev.panopticon.rules.property.Histories;
 import dev.panopticon.rules.property.History;
 import dev.panopticon.rules.property.Incident;
 import dev.panopticon.rules.property.Incidents;
+import dev.panopticon.rules.trial.RecordedTest;
 import dev.panopticon.rules.trial.RuleTests;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +70,15 @@ class JavadocExamplesTest {
     void alert(IncidentEvent event);
 
     void serve(Supplier<ClusterStatus> status);
+
+    default void recording(
+        PrometheusSource source, Path rules, Instant from, Instant to, Duration step)
+        throws IOException {
+      Replay replay = source.range(from.minus(Duration.ofHours(1)), to, step);
+      Timeline past = Timeline.discovering(RuleFiles.load(rules), replay::snapshots, step);
+      RecordedTest.of(rules, Map.of(), past, List.of("redis"), from, to, source)
+          .writeTo(Path.of("tests/redis.yaml"));
+    }
 
     default void watching(Cluster cluster, SampleSource source) {
       Panopticon panopticon =

@@ -185,7 +185,9 @@ public final class ReplayCommand implements Callable<Integer> {
             : to.resolve(now);
     if (first.isAfter(last)) {
       throw CommandException.usage(
-          "--from must not be after --to, was %s and %s".formatted(first, last),
+          to == null
+              ? "--from must not be in the future, was " + first
+              : "--from must not be after --to, was %s and %s".formatted(first, last),
           "For example: --from 2h --to 1h");
     }
     Duration length = Duration.between(first, last);
@@ -203,9 +205,12 @@ public final class ReplayCommand implements Callable<Integer> {
   private void save(
       SavedTest test, List<Cluster> clusters, PastWatch watch, PastWatch.Period period) {
     test.requireShort(period);
-    if (clusters.size() != 1 || format != OutputFormat.TEXT) {
+    if (format != OutputFormat.TEXT) {
+      throw CommandException.usage("--save-test always writes YAML", "Leave out --format.");
+    }
+    if (clusters.size() != 1) {
       throw CommandException.usage(
-          "--save-test needs one cluster, and has no --format",
+          "--save-test needs one cluster",
           "Name one rule file, and select a cluster of a fleet with --set cluster=NAME.");
     }
     ReplayedCluster past = ReplayedCluster.of(clusters.get(0), watch, period);

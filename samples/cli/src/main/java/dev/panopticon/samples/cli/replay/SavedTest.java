@@ -150,6 +150,11 @@ final class SavedTest {
 
   /** Of several open incidents, takes those that had last begun or got worse. */
   private static Content ofIncident(Instant at, ReplayedCluster past) {
+    if (at.isBefore(past.timeline().from()) || at.isAfter(past.timeline().to())) {
+      throw CommandException.usage(
+          "--save-test must be within the replayed period, was " + at,
+          "Leave out --from and --to.");
+    }
     NavigableMap<Instant, List<ReplayedIncident>> open =
         past.incidents().stream()
             .filter(one -> !one.from().isAfter(at) && one.end().orElse(Instant.MAX).isAfter(at))
@@ -161,8 +166,9 @@ final class SavedTest {
                     Collectors.toList()));
     if (open.isEmpty()) {
       throw CommandException.usage(
-          "no component had an incident at " + at,
-          "For a page that was missing, use --save-test ID with --from and --to.");
+          "this replay has no incident of a component at " + at,
+          "Copy the moment from a replay with the same --step. For a page that was missing, use"
+              + " --save-test ID with --from and --to.");
     }
     List<ReplayedIncident> latest = open.lastEntry().getValue();
     Instant from = Collections.min(latest.stream().map(ReplayedIncident::from).toList());

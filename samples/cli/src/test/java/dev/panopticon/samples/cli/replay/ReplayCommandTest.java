@@ -91,12 +91,14 @@ class ReplayCommandTest {
       delimiter = '|',
       textBlock =
           """
-          --save-test=2026-01-01T11:30:00Z         | no component had an incident at 2026-01-01T11:30:00Z
+          --save-test=2026-01-01T11:30:00Z         | this replay has no incident of a component at 2026-01-01T11:30:00Z
           --save-test=12:00                        | --save-test must be a time such as
           --save-test=shop                         | missing required option: '--from=MOMENT'
           --save-test=shops --from=1h              | there is no component 'shops'
           --save-test=shop --from=7h               | a test can cover at most 6 hours
-          --save-test=shop --from=1h --format=json | --save-test needs one cluster, and has no --format
+          --save-test=shop --from=1h --format=json | --save-test always writes YAML
+          --save-test=3h --from=1h                 | --save-test must be within the replayed period
+          --from=2026-01-03                        | --from must not be in the future
           --save-test=2026-01-03T00:00:00Z         | --save-test must not be in the future
           """)
   void saveTest_wrongArguments_toldWhy(String arguments, String message) throws IOException {
