@@ -14,6 +14,7 @@ import dev.panopticon.core.insight.LostNode;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.rating.Vote;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -84,7 +85,21 @@ final class Blame {
   boolean hasSameCause(Place place, TrackedFailure earlier) {
     TrackedIncident incident = Objects.requireNonNull(earlier.incident);
     return incident.cause.equals(causeId(place))
-        || incident.failures.stream().anyMatch(one -> roots(place).contains(one.component()));
+        || incident.failures.stream()
+            .map(TrackedFailure::component)
+            .anyMatch(id -> roots(place).contains(id) && !hasBrokenSince(id, earlier));
+  }
+
+  /** A service that only suffered in an incident may have got a fault of its own in a pause. */
+  private boolean hasBrokenSince(String root, TrackedFailure paused) {
+    Instant passingSince = paused.lasts() ? paused.passingSince(round) : paused.changedAt;
+    return !root.equals(Objects.requireNonNull(paused.incident).cause)
+        && paused.incident.announced(root).stream().noneMatch(TrackedFailure::isFailing)
+        && status
+            .component(root)
+            .flatMap(ComponentStatus::since)
+            .filter(passingSince::isBefore)
+            .isPresent();
   }
 
   /** Returns the pause from which a failure at a place has not returned, but is a new one. */

@@ -26,11 +26,27 @@ record FailureStates(Observation round, Blame blame, Acknowledgements acknowledg
       State shown = shown(failure);
       alone.put(failure, shown == State.PASSING && hasPassed(failure) ? State.OVER : shown);
     }
+    lasting.stream()
+        .filter(one -> alone.get(one) == State.UNSEEN && endsWithTheRest(one, alone))
+        .toList()
+        .forEach(one -> alone.put(one, State.OVER));
     Map<TrackedFailure, State> next = new LinkedHashMap<>(alone);
     next.replaceAll(
         (failure, state) ->
-            state == State.OVER && waitsForTheRest(failure, alone) ? State.PASSING : state);
+            state == State.OVER && waitsForTheRest(failure, alone) ? shown(failure) : state);
     return next;
+  }
+
+  /** A part that had passed its time before a gap has only been waiting for the others. */
+  private boolean endsWithTheRest(TrackedFailure part, Map<TrackedFailure, State> states) {
+    return part.isCritical()
+        && part.hasAlert()
+        && part.hasPaused()
+        && part.passed(round.at).compareTo(timeToPass(part)) > 0
+        && round.read(part.place).filter(one -> one.inEffect().isHealthy()).isPresent()
+        && Objects.requireNonNull(part.incident).failures.stream()
+            .filter(one -> one.isCritical() && one.isAnnounced())
+            .anyMatch(one -> states.get(one) == State.OVER && shown(one) == State.PASSING);
   }
 
   /** Returns what this round shows of a failure. It is only over if another takes its place. */
@@ -58,9 +74,10 @@ record FailureStates(Observation round, Blame blame, Acknowledgements acknowledg
     // After a real pause, failing samples are a return only once they outlast their hold time.
     boolean waitsForHoldTime =
         severity.isWorseThan(reading.inEffect()) && Recurrence.isPause(failure.passed(round.at));
-    return severity.isWorseThan(reading.measured()) || waitsForHoldTime
-        ? State.PASSING
-        : State.HELD;
+    if (severity.isWorseThan(reading.measured()) || waitsForHoldTime) {
+      return State.PASSING;
+    }
+    return failure.place.nodes().isEmpty() && isAnother(failure) ? State.OVER : State.HELD;
   }
 
   /** Returns whether a check that fails at the place of a failure does so for a new reason. */
@@ -120,18 +137,34 @@ record FailureStates(Observation round, Blame blame, Acknowledgements acknowledg
       return Times.RECURS_WITHIN;
     }
     Duration hold = round.holdTime(failure.place);
-    Duration longer = Times.min(Times.oneAndAHalf(hold), Times.MAX_FIRST_PAUSE);
     // A check without a hold time is meant to follow each sample.
-    if (hold.isZero() ? Recurrence.comesAndGoes(failure.returns) : failure.returns > 0) {
-      return Times.min(Times.max(longer, Times.oneAndAHalf(failure.longestPause)), Times.MAX_PAUSE);
+    if (hold.isZero() ? Recurrence.comesAndGoes(failure.returns) : !failure.longestPause.isZero()) {
+      Duration pause = Times.max(firstPause(failure), Times.oneAndAHalf(failure.longestPause));
+      return Times.min(pause, Times.MAX_PAUSE);
     }
-    // An outage that ends before anybody could have repaired it is likely to return. A replica
-    // that has started after the page has not seen how it began.
-    Instant watchedSince = Times.max(incident.pagedAt, failure.returnedAt);
-    boolean wasBrief =
+    // A brief outage gets its time to return after its symptoms have recovered.
+    Duration recovery =
         failure.component().equals(incident.cause)
-            && !failure.passingSince(round).isAfter(watchedSince.plus(Times.RESPONSE));
-    return wasBrief ? longer : Times.min(hold, Times.TWO_SCRAPES);
+            ? Duration.ZERO
+            : round.recoverFor(failure.place);
+    return incident.announced(incident.cause).stream()
+        .filter(cause -> cause.equals(failure) || !failure.component().equals(incident.cause))
+        .filter(cause -> cause.isCritical() && wasBrief(cause, incident))
+        .map(cause -> Times.min(firstPause(cause).plus(recovery), Times.MAX_PAUSE))
+        .reduce(Times.min(hold, Times.TWO_SCRAPES), Times::max);
+  }
+
+  private Duration firstPause(TrackedFailure failure) {
+    return Times.min(Times.oneAndAHalf(round.holdTime(failure.place)), Times.MAX_FIRST_PAUSE);
+  }
+
+  /**
+   * An outage that ends before anybody could have repaired it is likely to return. A replica that
+   * has started after the page has not seen how it began.
+   */
+  private boolean wasBrief(TrackedFailure failure, TrackedIncident incident) {
+    Instant watchedSince = Times.max(incident.pagedAt, failure.returnedAt);
+    return !failure.passingSince(round).isAfter(watchedSince.plus(Times.RESPONSE));
   }
 
   /**
@@ -144,7 +177,7 @@ record FailureStates(Observation round, Blame blame, Acknowledgements acknowledg
         || !part.isCritical()
         || !part.isAnnounced()
         || !part.hasAlert()
-        || shown(part) != State.PASSING
+        || shown(part) == State.OVER
         || part.passed(round.at).compareTo(Times.LINGER) >= 0) {
       return false;
     }

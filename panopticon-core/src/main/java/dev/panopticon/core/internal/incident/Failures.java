@@ -44,7 +44,9 @@ final class Failures {
     Rating rest =
         round
             .read(place)
-            .map(one -> Rating.worst(one.inEffect(), one.measured()))
+            .map(
+                one ->
+                    one.isHidden() ? one.inEffect() : Rating.worst(one.inEffect(), one.measured()))
             .orElse(Rating.HEALTHY);
     if (states.isExcusedLater(ended)) {
       rest = Rating.worst(rest, Rating.WARNING);

@@ -33,6 +33,7 @@ record Notices(
     if (!round.mayPage(failure)
         || round.isWithin(delay(failure), failure.since)
         || precedesOutage(failure)
+        || followsLostNodes(failure)
         || isProbeOfAcknowledgedFailures(failure)) {
       return Notice.WAITING;
     }
@@ -57,6 +58,16 @@ record Notices(
         && round.status.component(failure.component()).stream()
             .flatMap(component -> component.checks().stream())
             .anyMatch(one -> one.rating() == Rating.UNKNOWN && one.freshFault() == Rating.CRITICAL);
+  }
+
+  /** While nodes return, their check may pass through a warning before its page is resolved. */
+  private boolean followsLostNodes(TrackedFailure failure) {
+    return failure.severity == Rating.WARNING
+        && failure.place.nodes().isEmpty()
+        && incidents.stream()
+            .flatMap(TrackedIncident::lasting)
+            .filter(one -> one.isCritical() && one.isAnnounced() && one.isAt(failure.place))
+            .anyMatch(one -> !one.place.nodes().isEmpty());
   }
 
   /**

@@ -110,6 +110,9 @@ final class TrackedFailure {
     Duration pause = passed(round.at);
     Instant passingSince = passingSince(round);
     if (state == State.UNSEEN && next != state) {
+      if (next == State.PASSING && !round.isWithin(Times.MAX_PAUSE, changedAt)) {
+        returns = 0; // after so long, nothing shows that it still comes and goes
+      }
       // A gap does not show that a failure has lasted.
       returnedAt = returnedAt.plus(Duration.between(changedAt, round.at));
       changedAt = round.at;

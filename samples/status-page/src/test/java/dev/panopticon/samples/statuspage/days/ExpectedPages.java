@@ -70,13 +70,13 @@ final class ExpectedPages {
         .containsExactly(
             "redis critical",
             "redis critical", // the probe
-            "redis resolved",
             "source unknown",
             "search-api critical",
+            "redis resolved", // the gap began shortly before the probe had passed for long enough
             "search-api critical", // the probe
             "source resolved",
             "search-api resolved");
-    softly.assertThat(pager.summaries().get(4)).startsWith("No answer from search-api");
+    softly.assertThat(pager.summaries().get(3)).startsWith("No answer from search-api");
   }
 
   private static RecordedPager deliver(List<Round> rounds, String from, String to) {
