@@ -186,7 +186,8 @@ public final class ReplayCommand implements Callable<Integer> {
     if (first.isAfter(last)) {
       throw CommandException.usage(
           to == null
-              ? "--from must not be in the future, was " + first
+              ? "--from must not be %s, was %s"
+                  .formatted(first.isAfter(now) ? "in the future" : "after --save-test", first)
               : "--from must not be after --to, was %s and %s".formatted(first, last),
           "For example: --from 2h --to 1h");
     }

@@ -97,7 +97,8 @@ class ReplayCommandTest {
           --save-test=shops --from=1h              | there is no component 'shops'
           --save-test=shop --from=7h               | a test can cover at most 6 hours
           --save-test=shop --from=1h --format=json | --save-test always writes YAML
-          --save-test=3h --from=1h                 | --save-test must be within the replayed period
+          --save-test=3h --from=1h                 | --from must not be after --save-test
+          --save-test=3h --from=1h --to=30m        | --save-test must be within the replayed period
           --from=2026-01-03                        | --from must not be in the future
           --save-test=2026-01-03T00:00:00Z         | --save-test must not be in the future
           """)
