@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Jvm;
 import dev.panopticon.testing.Polling;
+import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +24,7 @@ class LargeFleetIT {
 
   @Test
   void twoHundredSmallClusters_areRatedIn256MiB(@TempDir Path folder) throws IOException {
+    TestSize.skipUnlessFull();
     StringBuilder rules =
         new StringBuilder("panopticon: 1\ncluster: all\nfleet: cluster\ncomponents:\n");
     StringBuilder samples = new StringBuilder();

@@ -13,6 +13,7 @@ import dev.panopticon.samples.lab.UndatedRelay;
 import dev.panopticon.testing.Generation;
 import dev.panopticon.testing.RemoteWrite;
 import dev.panopticon.testing.SourceClocks;
+import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,6 +90,7 @@ class FleetWithFaultsIT {
         "REDIS_FULL EXPORTER_DOWN POSTGRES_DOWN NEVER_UP"
       })
   void sharedRules_areThoseOfASoundCluster_andHideNoFault(String fleet) throws Exception {
+    TestSize.skipUnlessFullOr(fleet, "POSTGRES_DOWN SOUND", "NEVER_UP SOUND");
     List<State> states = Stream.of(fleet.split(" ")).map(State::valueOf).toList();
     for (int i = 0; i < states.size(); i++) {
       addMachines("site-" + i, states.get(i), 1);

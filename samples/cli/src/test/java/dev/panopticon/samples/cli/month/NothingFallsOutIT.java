@@ -6,6 +6,7 @@ import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.cluster.ServiceState;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.testing.TestSize;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -490,7 +491,7 @@ class NothingFallsOutIT {
       assertThat(MISTAKES.stream().map(mistake -> mistake.apply(written))).doesNotHaveDuplicates();
       int next = random.nextInt(MISTAKES.size());
       for (Workload service : services) {
-        for (int i = 0; i < 2; i++) {
+        for (int i = 0; i < (TestSize.isQuick() ? 1 : 2); i++) {
           String file =
               MISTAKES
                   .get(next++ % MISTAKES.size())

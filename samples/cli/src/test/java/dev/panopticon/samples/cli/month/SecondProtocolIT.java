@@ -50,7 +50,7 @@ class SecondProtocolIT {
   })
   void newProtocol_isNotMeasured_untilTheUpdate_andThenPages(
       String first, String second, String protocol) throws Exception {
-    TestSize.skipUnlessFullOr(first + ", " + second, "http, grpc", "worker, http");
+    TestSize.skipUnlessFullOr(first + ", " + second, "http, grpc");
     Workload till =
         site.deploy(
             "shop",

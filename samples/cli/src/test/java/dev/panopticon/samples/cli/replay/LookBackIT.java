@@ -75,7 +75,7 @@ class LookBackIT {
           """)
   void quickReplay_findsThePagesOfEveryStep(String recording, Instant calm, int minutes)
       throws Exception {
-    TestSize.skipUnlessFullOr(recording, "long/search");
+    TestSize.skipUnlessFullOr(recording, "hotel/lane1");
     try (ServerProcess server = serve(recording);
         PrometheusSource source = patient(server)) {
       BothWays.assertSamePages(
