@@ -50,19 +50,24 @@ final class RatingStrips {
             .collect(Collectors.joining());
   }
 
-  /** Returns the time in each rating, with one line for all components that were always healthy. */
-  String shares() {
+  /**
+   * Returns the time in each rating.
+   *
+   * @param listsEach whether the components that were always healthy get a line each
+   */
+  String shares(boolean listsEach) {
+    List<String> joined = listsEach ? List.of() : healthy;
     // The first line of the explanation names the cluster and the period.
     String lines =
         timeline
             .explain()
             .lines()
             .skip(1)
-            .filter(line -> healthy.stream().noneMatch(id -> line.startsWith("  " + id + ": ")))
+            .filter(line -> joined.stream().noneMatch(id -> line.startsWith("  " + id + ": ")))
             .collect(Collectors.joining("\n", "Time in each rating:\n", "\n"));
-    return healthy.isEmpty()
+    return joined.isEmpty()
         ? lines
-        : lines + "  always healthy: " + String.join(", ", healthy) + "\n";
+        : lines + "  always healthy: " + String.join(", ", joined) + "\n";
   }
 
   private String strip(String component) {

@@ -286,23 +286,21 @@ public final class ReplayCommand implements Callable<Integer> {
         new RatingStrips(past.timeline(), past.components().keySet(), period.step());
     String arguments = SharedArguments.of(command().commandLine().getParseResult(), shell.folder());
     boolean skipsSteps = period.isQuick() && DEFAULT_STEP.dividedBy(period.step()) > 1;
+    // Scripts look for outages and components in these lists, so only a terminal gets less.
+    boolean isComplete = Objects.requireNonNullElse(listsTransitions, !shell.isTerminal());
     return Stream.of(
             past.timeline().explain().lines().findFirst().orElseThrow() + "\n",
             ComparisonText.print(comparison),
             IncidentList.text(past.incidents(), arguments),
             ReplayedPager.text(past.pager(), settings, period.step()) + (skipsSteps ? QUICK : ""),
             ratings.strips(),
-            ratings.shares(),
-            transitions(past))
+            ratings.shares(isComplete),
+            isComplete ? transitions(past) : "")
         .filter(section -> !section.isEmpty())
         .collect(Collectors.joining("\n"));
   }
 
-  /** Scripts look for outages in this list, so it is left out only in a terminal. */
-  private String transitions(ReplayedCluster past) {
-    if (!Objects.requireNonNullElse(listsTransitions, !shell.isTerminal())) {
-      return "";
-    }
+  private static String transitions(ReplayedCluster past) {
     return past.timeline().transitions().stream()
         .map(entry -> TransitionText.line(past.rules().id(), entry.at(), entry.transition()) + "\n")
         .collect(Collectors.joining());

@@ -110,8 +110,15 @@ class ReplayCommandTest {
   }
 
   @Test
-  void replay_withoutTrouble_sharesAlone() throws IOException {
+  void replay_inAPipe_hasALineForEachHealthyComponent() throws IOException {
     assertThat(remembered("--from", "3h", "--to", "2h", "--step", "1h").out())
+        .endsWith("  web-critical: healthy 100 %\n  shop: healthy 100 %\n");
+  }
+
+  @Test
+  void replay_withoutTrouble_sharesAlone() throws IOException {
+    assertThat(
+            remembered("--from", "3h", "--to", "2h", "--step", "1h", "--transitions=false").out())
         .isEqualTo(
             """
             pair from 2026-01-02T00:04:05.678Z to 2026-01-02T01:04:05.678Z, snapshots: 2, time: 1h
