@@ -246,7 +246,7 @@ final class TestRecorder {
         .toList();
   }
 
-  /** Returns what the queries that read further back than the test gave at its start. */
+  /** Returns the results, at the start of the period, of queries that read before the test. */
   private Map<Query, List<Sample>> answersAboutThePast() {
     List<Query> longer =
         queries(decisive).stream()

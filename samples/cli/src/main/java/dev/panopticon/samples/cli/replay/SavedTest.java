@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import picocli.CommandLine.TypeConversionException;
 
-/** What {@code --save-test} names: the incident at a moment, or some components. */
+/** The subject of {@code --save-test}: the incident at a moment, or some components. */
 final class SavedTest {
   private static final Duration MAX_PERIOD = Duration.ofHours(6);
 
