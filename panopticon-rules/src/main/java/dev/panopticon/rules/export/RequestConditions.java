@@ -44,6 +44,9 @@ import java.util.OptionalDouble;
 record RequestConditions(TrafficRule rule, List<String> names) {
   private static final Test NEVER = new Fixed(Truth.FAILS);
 
+  /** Tells a counter without series from one that stands still. */
+  private static final double NO_SERIES = -1;
+
   /** Returns a check that votes like this one in a single evaluation, and can be translated. */
   static Check translatable(Check check) {
     Question question = check.question();
@@ -58,9 +61,12 @@ record RequestConditions(TrafficRule rule, List<String> names) {
             // A ruler would read a whole day at each evaluation.
             .filter(one -> !one.name().equals(SteadyRule.QUIETEST))
             .toList();
+    OptionalDouble absent =
+        rule instanceof SteadyRule && rule.limits().healthy() == 0
+            ? OptionalDouble.of(NO_SERIES)
+            : question.absent();
     Question counts =
-        new Question(
-            inputs, Optional.empty(), question.joinOn(), question.fold(), question.absent());
+        new Question(inputs, Optional.empty(), question.joinOn(), question.fold(), absent);
     Bands bands = new RequestConditions(rule, counts.names()).bands(check.bands());
     // An idle voter also meets the healthy limit.
     return check.toBuilder()
@@ -180,9 +186,15 @@ record RequestConditions(TrafficRule rule, List<String> names) {
 
   private Test hasStopped(double limit) {
     double share = SteadyRule.STOPPED * rule.window().toMillis() / 1000;
-    Test isSilent =
-        comparison("<", count(recent().name(REQUESTS)), times(share, count(SteadyRule.USUAL)));
-    return all(isSilent, isExpected(limit));
+    Numeric requests = count(recent().name(REQUESTS));
+    Test isSilent = comparison("<", requests, times(share, count(SteadyRule.USUAL)));
+    if (limit > 0) {
+      return all(isSilent, isExpected(limit));
+    }
+    Test standsStill = comparison("==", requests, new Constant(0));
+    return all(
+        any(standsStill, all(isSet(SteadyRule.USUAL), isSilent)),
+        new Not(isSet(SteadyRule.UNLESS)));
   }
 
   private Test isExpected(double limit) {

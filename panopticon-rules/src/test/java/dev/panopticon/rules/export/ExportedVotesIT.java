@@ -136,6 +136,26 @@ class ExportedVotesIT {
     assertThat(votes(keys, samples)).isEqualTo(Map.of(vote, 1));
   }
 
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "a counter that stands still, a{@} 7, a{@} 7, 3",
+    "a counter that rises, a{@} 7, a{@} 8, 0",
+    "a counter without series, b{@} 7, b{@} 7, 0",
+    "an excuse, a{@} 7, a{@} 7; off{@} 1, 0"
+  })
+  void steadyTraffic_withTheLimitZero_needsNoPast(
+      String name, String before, String after, String vote) throws Exception {
+    String keys = "steady: a; targets: up; unless: off; healthy: 0; else: critical";
+
+    List<RecordedVerdicts> steps =
+        new Promtool(folder)
+            .evaluate(
+                rules(keys, ExportOptions.defaults()),
+                List.of(samples("up{@} 1; " + before), samples("up{@} 1; " + after)));
+
+    assertThat(steps.get(1).votes("web", "works")).isEqualTo(Map.of(vote, 1));
+  }
+
   @ParameterizedTest
   @CsvSource({"1799999941, 0", "1799999940, 3", "0, 3", "1799999999000, silent"})
   void now_besideATime_takesSecondsOnly(String last, String vote) throws Exception {
