@@ -230,7 +230,10 @@ public final class AcknowledgedFaults {
             || (seen.hasOutlastedItsCause(now) && !isSourceFailing(status)));
   }
 
-  /** A tracker that does not know this acknowledgement begins an alert for each expected return. */
+  /**
+   * A tracker that does not know this acknowledgement begins an alert for each expected return. To
+   * a person who has only seen a warning, no return is expected.
+   */
   private boolean hasPagedSince(String id, Incident incident, ClusterStatus status) {
     return incident.alerts().stream()
         .filter(alert -> alert.component().equals(id) && alert.severity() == Rating.CRITICAL)
@@ -238,6 +241,7 @@ public final class AcknowledgedFaults {
         .anyMatch(
             alert ->
                 alert.reason() != Incident.Reason.NEW_FAILURE
+                    || severity() != Rating.CRITICAL
                     || !new KnownFailures(id, List.of(incident), status).onlyRecur(at));
   }
 
