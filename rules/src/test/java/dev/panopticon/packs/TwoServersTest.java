@@ -24,7 +24,7 @@ class TwoServersTest {
   private static final Pattern SAMPLE =
       Pattern.compile("(?m)^( *)([a-zA-Z_][\\w:]*)(?<!:)(?:\\{(.*)})?( [-+.\\w]+(?: \\d+)?)$");
   private static final Pattern ADDED =
-      Pattern.compile("(?m)^( *add: \\{ )('\\w+\\{)([^']*': [-+.\\w]+) }$");
+      Pattern.compile("(?m)^( *add: (?:&\\w+ )?\\{ )('\\w+\\{)([^']*': [-+.\\w]+) }$");
   private static final Pattern RECORDING = Pattern.compile("(?m)^( *given: )(.*/(.*))$");
 
   @TempDir private static Path folder;
