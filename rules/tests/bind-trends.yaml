@@ -14,6 +14,9 @@ tests:
   outage, many names cannot be resolved:
     traffic: { bind-trends: 25 % fail }
     expect: { bind-trends/failures: warning, bind-trends/all-failures: healthy }
+  outage, half of the names cannot be resolved:
+    traffic: { bind-trends: 50 % fail }
+    expect: { bind-trends/failures: warning }
   outage, most names cannot be resolved:
     traffic: { bind-trends: 60 % fail }
     expect: { bind-trends/failures: critical, bind-trends/all-failures: healthy }
@@ -22,7 +25,8 @@ tests:
       - { at: 1m, traffic: { bind-trends: 100 % fail } }
       - { at: 2m, expect: { cluster: healthy } }
       - { at: 3m, expect: { bind-trends/all-failures: critical, bind-trends/failures: healthy } }
-      - { at: 4m, expect: { bind-trends/failures: critical } }
+      - { at: 3m44s, expect: { bind-trends/failures: warning } }
+      - { at: 3m45s, expect: { bind-trends/failures: critical } }
   everyday event, nobody asks:
     traffic: { bind-trends: none }
     expect: { cluster: healthy }

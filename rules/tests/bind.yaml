@@ -25,6 +25,9 @@ tests:
     parameters: *p
     without: ns1
     expect: { bind: warning, bind/up: warning }
+  a third server is not scraped:
+    parameters: { bind_servers: 3 }
+    expect: { bind/up: warning }
   both machines are gone:
     parameters: *p
     without: [ns1, ns2]

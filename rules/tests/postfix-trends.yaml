@@ -32,6 +32,28 @@ tests:
   outage, only local mail is delivered:
     set: { left: 2, deferred: 18, growth: 18, waiting: 20 }
     expect: { postfix-trends/deliveries: critical }
+  outage, almost nine of ten mails are deferred:
+    set: { left: 1, deferred: 8.9, growth: 8.9, waiting: 19 }
+    expect: { postfix-trends/deliveries: warning }
+  everyday event, a slow server takes one mail a minute, and defers another:
+    set: { left: 1, deferred: 1, growth: 19, waiting: 21 }
+    expect: { cluster: healthy }
+  outage, deferred mails are tried again, and hang like the new ones:
+    set: { left: 0, deferred: -5, growth: 20, waiting: 40 }
+    expect: { postfix-trends/deliveries: critical }
+  outage, one of three servers delivers nothing:
+    answer:
+      postfix-trends/deliveries/arrived: |
+        arrived{instance="mx1:9154"} 20
+        arrived{instance="mx2:9154"} 20
+        arrived{instance="mx3:9154"} 20
+      postfix-trends/deliveries/growth: growth{instance="mx3:9154"} 20
+      postfix-trends/deliveries/waiting: waiting{instance="mx3:9154"} 600
+      postfix-trends/stalled/arrived: |
+        came{instance="mx1:9154"} 600
+        came{instance="mx2:9154"} 600
+        came{instance="mx3:9154"} 600
+    expect: { postfix-trends/deliveries: critical, postfix-trends/stalled: warning }
   outage, the next server hangs:
     steps:
       - { at: 1m, set: { arrived: 3, left: 0, growth: 3, waiting: 5 } }

@@ -52,6 +52,10 @@ tests:
       - { at: 1m, set: { 'postfix_showq_message_age_seconds_count{queue="deferred"}': 100 } }
       - { at: 15m59s, expect: { cluster: healthy } }
       - { at: 16m, expect: { postfix/queue: warning } }
+  many mails wait on both servers:
+    parameters: *p
+    set: { 'postfix_showq_message_age_seconds_count{queue="active"}': 500 }
+    expect: { postfix/queue: warning }
   everyday event, both restart:
     parameters: *p
     steps:

@@ -14,6 +14,9 @@ tests:
   outage, many names cannot be resolved:
     traffic: { unbound-trends: 25 % fail }
     expect: { unbound-trends/failures: warning, unbound-trends/all-failures: healthy }
+  outage, half of the names cannot be resolved:
+    traffic: { unbound-trends: 50 % fail }
+    expect: { unbound-trends/failures: warning }
   outage, most names cannot be resolved:
     traffic: { unbound-trends: 60 % fail }
     expect: { unbound-trends/failures: critical, unbound-trends/all-failures: healthy }
@@ -22,7 +25,8 @@ tests:
       - { at: 1m, traffic: { unbound-trends: 100 % fail } }
       - { at: 2m, expect: { cluster: healthy } }
       - { at: 3m, expect: { unbound-trends/all-failures: critical, unbound-trends/failures: healthy } }
-      - { at: 4m, expect: { unbound-trends/failures: critical } }
+      - { at: 3m44s, expect: { unbound-trends/failures: warning } }
+      - { at: 3m45s, expect: { unbound-trends/failures: critical } }
   everyday event, nobody asks:
     traffic: { unbound-trends: none }
     expect: { cluster: healthy }

@@ -25,6 +25,9 @@ tests:
     parameters: *p
     without: ns1
     expect: { unbound: warning, unbound/up: warning }
+  a third server is not scraped:
+    parameters: { unbound_servers: 3 }
+    expect: { unbound/up: warning }
   both machines are gone:
     parameters: *p
     without: [ns1, ns2]

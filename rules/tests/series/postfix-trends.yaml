@@ -13,6 +13,10 @@ series:
 tests:
   all is well:
     expect: { postfix-trends/deliveries: healthy, postfix-trends/stalled: healthy }
+  some old mails stay deferred, while new ones leave:
+    series:
+      'postfix_showq_message_age_seconds_count{queue="deferred"}': 12x120
+    expect: { postfix-trends/deliveries: healthy, postfix-trends/stalled: healthy }
   the next server defers all mail:
     series:
       postfix_qmgr_messages_removed_total: 0+15x20 300x99

@@ -18,6 +18,12 @@ tests:
   one server cannot reach its forwarders:
     series: { 'unbound_answer_rcodes_total{instance="ns1:9167",rcode="SERVFAIL"}': 0+60x20 4200+3000x19 }
     expect: { unbound-trends/failures: warning, unbound-trends/all-failures: healthy }
+  the same with a third server:
+    series:
+      'up{job="unbound",instance="ns3:9167"}': 1x40
+      'unbound_answer_rcodes_total{job="unbound",instance="ns3:9167",rcode="NOERROR"}': 0+600x40
+      'unbound_answer_rcodes_total{instance="ns1:9167",rcode="SERVFAIL"}': 0+60x20 4200+3000x19
+    expect: { unbound-trends/failures: warning }
   neither can:
     series: { 'unbound_answer_rcodes_total{rcode="SERVFAIL"}': 0+60x20 31200+30000x19 }
     expect: { unbound-trends/failures: critical, unbound-trends/all-failures: critical }
