@@ -25,7 +25,7 @@ tests:
     series: { mysql_global_status_access_denied_errors: 3x30 23+20x9 }
     expect: { mysql-trends/logins: healthy }
   MySQL begins to refuse logins:
-    series: { mysql_global_status_aborted_connects: 3x30 23+20x9, mysql_global_status_access_denied_errors: stale }
+    series: { mysql_global_status_aborted_connects: 300x30 320+20x9, mysql_global_status_access_denied_errors: stale }
     expect: { mysql-trends/logins: warning }
   all is well:
     expect: { mysql-trends/statements: healthy, mysql-trends/row-locks: healthy }
