@@ -34,7 +34,7 @@ final class JsonValue {
           .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(20).build())
           .build();
 
-  private final String place;
+  private final TokenStreamLocation location;
   private final String name;
   private final JsonToken kind;
   private final String text;
@@ -42,7 +42,7 @@ final class JsonValue {
   private final List<JsonValue> items = new ArrayList<>();
 
   private JsonValue(JsonParser json, String name) {
-    this.place = place(json.currentTokenLocation());
+    this.location = json.currentTokenLocation();
     this.name = name;
     this.kind = json.currentToken();
     this.text = kind.isScalarValue() ? json.getString() : "";
@@ -54,7 +54,7 @@ final class JsonValue {
       }
     } else if (kind == JsonToken.START_ARRAY) {
       while (json.nextToken() != JsonToken.END_ARRAY) {
-        items.add(new JsonValue(json, "%s[%d]".formatted(name, items.size())));
+        items.add(new JsonValue(json, name + "[" + items.size() + "]"));
       }
     }
   }
@@ -96,7 +96,8 @@ final class JsonValue {
   }
 
   private IllegalArgumentException bad(String what) {
-    return new IllegalArgumentException(place + (name.isEmpty() ? "it" : shown(name)) + " " + what);
+    return new IllegalArgumentException(
+        place(location) + (name.isEmpty() ? "it" : shown(name)) + " " + what);
   }
 
   private IllegalArgumentException isNot(String what) {
