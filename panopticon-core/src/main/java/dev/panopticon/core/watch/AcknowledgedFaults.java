@@ -256,7 +256,7 @@ public final class AcknowledgedFaults {
    *   <li>An acknowledged component or check has been removed from the rules. One that is disabled
    *       counts as recovered.
    *   <li>An instance of an acknowledged check still fails, and is only tolerated because its node
-   *       is in maintenance.
+   *       is in maintenance, or because its {@code for} delay has yet to pass after that.
    *   <li>The source delivers no usable samples.
    * </ul>
    */
@@ -267,7 +267,16 @@ public final class AcknowledgedFaults {
   private static boolean isVisible(Subject check, ClusterStatus status) {
     return status.component(check.component()).stream()
         .flatMap(component -> component.checks().stream())
-        .anyMatch(one -> one.check().id().equals(check.check()) && one.maintenance().isEmpty());
+        .anyMatch(
+            one ->
+                one.check().id().equals(check.check())
+                    && one.maintenance().isEmpty()
+                    && !waitsForHoldTime(one));
+  }
+
+  private static boolean waitsForHoldTime(CheckStatus check) {
+    CheckStatus measured = check.measured();
+    return check.rating().isHealthy() && measured.isAnswered() && !measured.rating().isHealthy();
   }
 
   private static boolean hasEnded(String id, SeenComponent seen, ClusterStatus status) {
