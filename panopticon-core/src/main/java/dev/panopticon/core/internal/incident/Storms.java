@@ -60,19 +60,24 @@ record Storms(Observation round, List<TrackedIncident> incidents) {
           .findFirst()
           .ifPresentOrElse(page::join, () -> further.add(page));
     }
-    long recent =
+    List<Page> recent =
         Stream.concat(
                 further.stream(),
                 earlier.stream()
                     .filter(one -> round.isWithin(Times.NEW_INCIDENT, one.incident().pagedAt)))
-            .map(Page::incident)
-            .distinct()
-            .count();
-    if (recent > MAX_SEPARATE && !further.isEmpty()) {
+            .toList();
+    if (isStorm(recent) && !further.isEmpty()) {
       Grouping shared =
           groups(earlier).filter(this::takesMore).findFirst().orElseGet(() -> open(further.get(0)));
       further.forEach(page -> page.join(shared));
     }
+  }
+
+  /** An incident has two groups if a symptom paged before its cause. Alone, it is no storm. */
+  private static boolean isStorm(List<Page> recent) {
+    long incidents = recent.stream().map(Page::incident).distinct().count();
+    long groups = groups(recent).map(Grouping::service).distinct().count();
+    return incidents > 1 && Math.max(incidents, groups) > MAX_SEPARATE;
   }
 
   private boolean takesMore(Grouping group) {

@@ -210,6 +210,8 @@ class PagerSimulationTest {
           a repaired part waits over a restart      | release flawed, fail probe login, settle, repair probe login, settle, wait, fail cache node2, settle, wait, page down, wait, wait
           a symptom shows after a long stop         | release flawed, wait, fail probe blog, wait, page down, later, settle
           an older warning is not of a lost node    | lose node3, disk low, wait, timeout web, wait, return node3, wait, answer web, lose node3, settle, return node3
+          an acknowledgement outlasts a maintenance | lose node2, wait, wait, acknowledge db, maintain node2, settle, end-maintenance, wait, disk low
+          a storm begins with two groups of one incident | maintain node3, fail db node3, lose node2, wait, lose node3, repair host node2, repair db node3, wait, lose node2
           the page stops after an acknowledgement   | fail probe blog, wait, wait, acknowledge probe, page down, settle
           """)
   void rareSequence_keepsTheRule(String name, String events) {
