@@ -61,7 +61,10 @@ public final class AcknowledgedFaults {
    * @throws IllegalArgumentException if {@code components} is empty or contains an invalid id
    */
   public static AcknowledgedFaults of(Round round, Collection<String> components, Instant seenAt) {
-    SeenStatus seen = new SeenStatus(round, seenAt);
+    return of(new SeenStatus(round, round.state(), seenAt), components);
+  }
+
+  static AcknowledgedFaults of(SeenStatus seen, Collection<String> components) {
     Map<String, SeenComponent> byId = new LinkedHashMap<>();
     for (String id : components) {
       if (!Subject.parse(id).isComponent()) {
@@ -72,7 +75,7 @@ public final class AcknowledgedFaults {
     if (byId.isEmpty()) {
       throw new IllegalArgumentException("at least 1 component must be acknowledged, was none");
     }
-    return new AcknowledgedFaults(seenAt, byId);
+    return new AcknowledgedFaults(seen.at(), byId);
   }
 
   /**

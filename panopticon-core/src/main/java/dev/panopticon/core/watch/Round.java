@@ -69,13 +69,15 @@ public record Round(
    */
   @SuppressWarnings("exports")
   public List<Incident> incidentsAfter(List<Incident> earlier, PagingOptions options) {
-    return Incidents.next(earlier, status, new RoundRatings(this), options);
+    return Incidents.next(earlier, status, new RoundRatings(this, state), options);
   }
 
-  /** Returns a copy whose state has the incidents that follow from the given ones. */
-  Round continuing(List<Incident> earlier) {
-    TrackerState next = state.withIncidents(incidentsAfter(earlier, PagingOptions.DEFAULT));
-    return new Round(status, next, transitions, remarks, earlier);
+  /** Returns a copy whose state has the incidents that follow from those of another state. */
+  Round continuing(TrackerState before) {
+    List<Incident> earlier = before.incidents();
+    List<Incident> next =
+        Incidents.next(earlier, status, new RoundRatings(this, before), PagingOptions.DEFAULT);
+    return new Round(status, state.withIncidents(next), transitions, remarks, earlier);
   }
 
   /**

@@ -21,12 +21,15 @@ import java.util.stream.Stream;
 final class RoundRatings implements TrackedRatings {
 
   private final Round round;
+  private final TrackerState before;
   private final Set<String> components = new HashSet<>();
   private final Map<String, Instant> nodes = new HashMap<>();
   private final Map<String, AcknowledgedFaults> parsed = new HashMap<>();
 
-  RoundRatings(Round round) {
+  /** Takes the state before the round, or the round's own if that one is not known. */
+  RoundRatings(Round round, TrackerState before) {
     this.round = round;
+    this.before = before;
     Instant at = round.status().at();
     for (Maintenance window : round.state().maintenance()) {
       if (window.isActive(at)) {
@@ -83,8 +86,8 @@ final class RoundRatings implements TrackedRatings {
                     .map(one -> one.place().component()))
             .distinct()
             .toList();
-    return new Incident.Coverage(
-        person, AcknowledgedFaults.of(round, ids, person.since()).toString());
+    SeenStatus seen = new SeenStatus(round, before, person.since());
+    return new Incident.Coverage(person, AcknowledgedFaults.of(seen, ids).toString());
   }
 
   @Override

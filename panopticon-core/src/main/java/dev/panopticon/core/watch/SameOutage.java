@@ -22,7 +22,7 @@ final class SameOutage {
     for (Fault fault : round.state().faults()) {
       String id = fault.component();
       if (fault.since().toEpochMilli() <= seenAt.toEpochMilli()
-          && causes(round, id, components).stream()
+          && causes(round.state().faults(), id, components).stream()
               .anyMatch(cause -> rules.labelsOf(cause).equals(rules.labelsOf(id)))) {
         all.add(id);
       }
@@ -34,11 +34,12 @@ final class SameOutage {
    * Returns the candidates that explain the faults of a component. There are none unless they
    * explain its worst fault: an old warning does not keep a component out of an outage.
    */
-  static Set<String> causes(Round round, String component, Collection<String> candidates) {
+  static Set<String> causes(
+      Collection<Fault> faults, String component, Collection<String> candidates) {
     Set<String> causes = new TreeSet<>();
     Rating explained = Rating.HEALTHY;
     Rating other = Rating.HEALTHY;
-    for (Fault fault : round.state().faults()) {
+    for (Fault fault : faults) {
       if (fault.component().equals(component)) {
         List<String> own =
             fault.causes().stream()

@@ -10,9 +10,11 @@ import dev.panopticon.core.watch.TrackerState.Tracked;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Reconstructs from the latest round the status that a person saw, which may be a little older. */
 final class SeenStatus {
@@ -20,17 +22,44 @@ final class SeenStatus {
   private final Instant seenAt;
   private final Map<Subject, Fault> faults;
 
-  SeenStatus(Round round, Instant seenAt) {
+  /** The faults that were shown, and have ended with the latest round. */
+  private final List<Fault> ended;
+
+  /**
+   * Prepares the reconstruction.
+   *
+   * @param before the state that the person saw, or the round's own if that one is not known
+   */
+  SeenStatus(Round round, TrackerState before, Instant seenAt) {
     this.round = round;
     this.seenAt = seenAt;
     faults = FaultHistory.bySubject(round.state().faults());
+    ended = before.faults().stream().filter(one -> hasEnded(one, before)).toList();
+  }
+
+  private boolean hasEnded(Fault fault, TrackerState before) {
+    Subject subject = Subject.check(fault.component(), fault.check());
+    Tracked earlier = before.subjects().get(subject);
+    return !faults.containsKey(subject)
+        && round.state().subjects().containsKey(subject)
+        && !isLater(fault.since())
+        && earlier != null
+        && earlier.standing().rating() == fault.rating();
+  }
+
+  Instant at() {
+    return seenAt;
   }
 
   /** Returns one of the components that are acknowledged together. */
   SeenComponent component(String id, Collection<String> acknowledged) {
     Rating rating = id.equals(RootCause.SOURCE) ? Rating.UNKNOWN : rating(Subject.component(id));
-    Set<String> causes = SameOutage.causes(round, id, acknowledged);
+    List<Fault> all = Stream.concat(round.state().faults().stream(), ended.stream()).toList();
+    Set<String> causes = SameOutage.causes(all, id, acknowledged);
     Map<String, SeenCheck> checks = new LinkedHashMap<>();
+    ended.stream()
+        .filter(fault -> fault.component().equals(id))
+        .forEach(fault -> checks.put(fault.check(), remembered(fault, /* isGap= */ false)));
     ComponentStatus now = round.status().component(id).orElse(null);
     if (now != null && !(causes.isEmpty() && now.troubled().isEmpty())) {
       Rating worst =

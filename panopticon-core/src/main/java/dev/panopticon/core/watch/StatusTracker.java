@@ -112,7 +112,7 @@ public final class StatusTracker {
                   Stalls.remember(stalled, round.state()),
                   round.transitions(),
                   round.remarks())
-              .continuing(round.earlierIncidents());
+              .continuing(round.state().withIncidents(round.earlierIncidents()));
       change(
           now ->
               now.at().equals(round.state().at())

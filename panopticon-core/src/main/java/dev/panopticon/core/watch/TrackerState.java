@@ -451,7 +451,7 @@ public record TrackerState(
         ? Optional.of(
             new TrackerStep(this, rules, snapshot.at())
                 .evaluate(snapshot, nodes)
-                .continuing(incidents)
+                .continuing(this)
                 .withUndelivered(undelivered))
         : Optional.empty();
   }
@@ -467,7 +467,7 @@ public record TrackerState(
         ? Optional.of(
             new TrackerStep(this, status.cluster(), status.at())
                 .evaluate(status)
-                .continuing(incidents)
+                .continuing(this)
                 .withUndelivered(undelivered))
         : Optional.empty();
   }

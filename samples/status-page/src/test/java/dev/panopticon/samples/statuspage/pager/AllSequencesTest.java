@@ -100,6 +100,7 @@ class AllSequencesTest {
   @CsvSource({
     "works,              0s,  false, .,     .w?,   7",
     "works,              0s,  true,  .ww,   .w?,   6",
+    "works,              0s,  true,  .ww?.w.w, .w, 3",
     "works,              1m,  false, .ww,   .w?,   6",
     "works,              1m,  true,  .,     .w?,   6",
     "min(probe_success), 0s,  false, .w.w,  .w?,   6",
@@ -114,10 +115,12 @@ class AllSequencesTest {
       String letters,
       int length) {
     Played played = new Played(rules(query, recoverFor), acknowledges, "", TrackerState.empty(), 0);
+    Played spared = played;
     for (char poll : start.toCharArray()) {
       played = played.then(poll);
+      spared = poll == '?' ? spared : spared.then(poll);
     }
-    playAll(played, played, letters, TestSize.isQuick() ? length : length + 2);
+    playAll(played, spared, letters, TestSize.isQuick() ? length : length + 2);
   }
 
   /** Continues two trackers in every way. The second one is spared the gaps. */

@@ -94,6 +94,7 @@ class BadNightsTest {
           in its second pause          | db=1 2 db=0 1 db=1 2 db=0 1 ack:db 2 db=1 2     | db
           only a warning was seen      | TWICE db@1=1 2 ack:db:5 db=1 3.5 db=0 5         | db, db, db
           the same, and it stays       | TWICE db@1=1 2 ack:db:5 db=1 8                  | db, db, db, db LASTING
+          repaired at once, then back  | db=1 2 ack:db db=0 1 db=1 2                     | db, db RELAPSE
           one good sample              | errors=1 3 ack:web errors=0 0.5 errors=1 5      | web
           a further instance           | db@1=1 db@2=1 3 ack:db db@1=0 db@3=1 3              | db, db ACKNOWLEDGEMENT_ENDED
           two restarts in vain         | broken=1 8 ledger=1 2 ledger=0 8 ledger=1 2 ledger=0 8 | ledger
