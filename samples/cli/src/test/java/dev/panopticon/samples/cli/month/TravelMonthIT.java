@@ -120,7 +120,8 @@ class TravelMonthIT {
       rounds.addAll(server.replay(updated, update, month.now()));
       server.assertQuickReplayPagesAlike(updated, month.start(), month.now());
       month.countBlameRules("travel", server, rounds);
-      assertThat(server.unpaged()).isEmpty();
+      // The added line 'test-namespaces' asks for warnings about previews.
+      assertThat(server.unpaged()).allMatch(alert -> alert.contains("-pr-7 warning"));
       return month.judge("travel", updated, rounds);
     }
   }
