@@ -258,8 +258,8 @@ class PackExportIT {
 
   /**
    * Returns the answers as a server gives them. It does not tell what a what-if has removed, and
-   * has an empty result for a computed query that the test does not answer. The clock of a test with
-   * series is no query of the cluster.
+   * has an empty result for a computed query that the test does not answer. The clock of a test
+   * with series is no query of the cluster.
    */
   private static Snapshot answered(Snapshot snapshot) {
     Map<Query, Answer> answers = new HashMap<>(snapshot.answers());

@@ -20,6 +20,7 @@ import dev.panopticon.rules.draft.DraftException;
 import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Backfill;
 import dev.panopticon.testing.Programs;
+import dev.panopticon.testing.Sampled;
 import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,6 +49,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The rules of {@code init} for programs that no pack knows, on a real Prometheus. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Sampled
 class AnyServiceIT {
   private static final Path SCENES = Path.of("src/test/resources/any-service.txt");
   private static final int INTERVAL_SECONDS = 20;

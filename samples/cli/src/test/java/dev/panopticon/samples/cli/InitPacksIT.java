@@ -26,6 +26,7 @@ import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.samples.lab.UndatedRelay;
 import dev.panopticon.testing.Generation;
 import dev.panopticon.testing.RemoteWrite;
+import dev.panopticon.testing.Sampled;
 import dev.panopticon.testing.SourceClocks;
 import dev.panopticon.testing.TestSize;
 import java.io.IOException;
@@ -59,6 +60,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code init} follows what the packs say about their systems, on a real Prometheus. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Sampled
 class InitPacksIT {
   private static final Path TESTS = Path.of("../../rules/tests");
   private static final Catalogue PACKS = Catalogue.read();

@@ -6,6 +6,7 @@ import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.LinkKind;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.testing.Sampled;
 import java.nio.file.Path;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is known of the calls between workloads decides whom a failing service may blame. */
+@Sampled
 class CallsIT {
   @TempDir private Path folder;
   private final Site site = new Site();

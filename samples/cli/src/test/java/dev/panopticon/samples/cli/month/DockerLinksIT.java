@@ -7,6 +7,7 @@ import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.samples.cli.month.DockerSite.Machine;
 import dev.panopticon.samples.cli.month.DockerSite.Service;
+import dev.panopticon.testing.Sampled;
 import dev.panopticon.testing.TestSize;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Proxies, probes and jobs lead to the services of Compose, with the rules from {@code init}. */
+@Sampled
 class DockerLinksIT {
   @TempDir private Path folder;
   private final DockerSite site = new DockerSite("compose V0_60");

@@ -12,6 +12,7 @@ import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.samples.cli.month.DockerSite.Service;
 import dev.panopticon.samples.cli.month.DockerSite.Sight;
+import dev.panopticon.testing.Sampled;
 import dev.panopticon.testing.TestSize;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two projects on Docker, observed in different ways, with the rules from {@code init}. */
+@Sampled
 class DockerSiteIT {
   private static final int OUTAGE_MINUTES = 7;
 

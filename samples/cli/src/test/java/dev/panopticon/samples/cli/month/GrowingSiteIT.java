@@ -3,6 +3,7 @@ package dev.panopticon.samples.cli.month;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.testing.Sampled;
 import dev.panopticon.testing.TestSize;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A site of plain machines gets its file from {@code init}, and then changes without any edit. What
  * is added or renamed is rated like the rest, and pages no later than plain alerts.
  */
+@Sampled
 class GrowingSiteIT {
   private static final long SEED = Long.getLong("seed", 135);
   private static final int OUTAGE_MINUTES = 6;

@@ -6,6 +6,7 @@ import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.cluster.ServiceState;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.testing.Sampled;
 import dev.panopticon.testing.TestSize;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A generated site gets its file from {@code init}. After a change to the site, and with a
  * plausible mistake in the file, the outage of each service is still a cause.
  */
+@Sampled
 class NothingFallsOutIT {
   private static final long SEED = Long.getLong("seed", 83);
   private static final List<String> NAMESPACES = List.of("shop", "payments", "search");

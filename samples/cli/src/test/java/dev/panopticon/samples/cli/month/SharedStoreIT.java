@@ -25,6 +25,7 @@ import dev.panopticon.samples.lab.UndatedRelay;
 import dev.panopticon.testing.Generation;
 import dev.panopticon.testing.Polling;
 import dev.panopticon.testing.RemoteWrite;
+import dev.panopticon.testing.Sampled;
 import dev.panopticon.testing.SourceClocks;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Several clusters behind one Thanos. All requests fail in prod, and all instances are down in
  * west.
  */
+@Sampled
 class SharedStoreIT {
   private static final List<String> NAMES = List.of("prod", "staging", "west");
   private static final List<Rating> ALONE =

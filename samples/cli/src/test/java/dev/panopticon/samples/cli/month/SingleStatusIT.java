@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.rules.RuleWatch;
+import dev.panopticon.testing.Sampled;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Faults that only the past tells from normal states, with the rules from {@code init}. */
+@Sampled
 class SingleStatusIT {
   private final Site site = new Site();
   private double abandonedShare;

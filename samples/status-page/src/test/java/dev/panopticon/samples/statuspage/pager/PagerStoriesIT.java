@@ -150,7 +150,7 @@ class PagerStoriesIT {
   @MethodSource("interruptions")
   void interruptedOutage_pagesOnce(
       String name, List<Outage> outages, List<Plan> plans, @TempDir Path folder) throws Exception {
-    TestSize.skipUnlessIncluded(name, 3);
+    TestSize.skipUnlessIncluded(name, 6);
     RecordedSite site = new RecordedSite(outages, folder);
     Iterator<Plan> next = plans.iterator();
 
