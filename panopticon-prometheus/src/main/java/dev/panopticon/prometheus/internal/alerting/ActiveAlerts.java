@@ -3,6 +3,7 @@ package dev.panopticon.prometheus.internal.alerting;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.watch.AcknowledgedFaults;
 import dev.panopticon.core.watch.Round;
@@ -236,15 +237,23 @@ public final class ActiveAlerts {
     takeOver(adopted, found, round, machineTime);
   }
 
-  /**
-   * Returns whether an earlier run of this replica began a listed alert, and nobody has sent it
-   * since. Once it is due again, another replica may have been the sender.
-   */
-  synchronized boolean wasJustBegun(Alert listed) {
-    return incidents
-        .restored(listed.name())
-        .filter(own -> listed.seenAt().isBefore(own.since().plus(settings.resendEvery())))
-        .isPresent();
+  /** Returns since when the tracker of this replica has had an alert about the source. */
+  synchronized Optional<Instant> blindSince() {
+    return blindSince(Objects.requireNonNull(last).state().incidents());
+  }
+
+  private static Optional<Instant> blindSince(List<Incident> tracked) {
+    return tracked.stream()
+        .flatMap(incident -> incident.alerts().stream())
+        .filter(alert -> alert.component().equals(RootCause.SOURCE))
+        .map(alert -> alert.since().truncatedTo(ChronoUnit.MILLIS))
+        .findFirst();
+  }
+
+  /** Returns whether an earlier run of this replica was the only sender of a listed alert. */
+  synchronized boolean wasOnlySender(Alert listed) {
+    return listed.onlySender().isPresent()
+        && listed.onlySender().equals(blindSince(incidents.restored()));
   }
 
   /**

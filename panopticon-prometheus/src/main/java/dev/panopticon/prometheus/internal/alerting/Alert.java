@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param evidence the checks that must be seen to recover before the alert may end
  * @param seenAt when its fault was last measured; the epoch if that is not known
  * @param title its own summary, if {@link GroupSummaries} has replaced that; otherwise empty
+ * @param onlySender when its sender lost the source, if that sender knew of no other blind replica
  */
 record Alert(
     Name name,
@@ -29,10 +30,11 @@ record Alert(
     AlertMessage notes,
     AlertEvidence evidence,
     Instant seenAt,
-    String title) {
+    String title,
+    Optional<Instant> onlySender) {
 
   Alert(Name name, Instant startsAt, AlertMessage notes, AlertEvidence evidence, Instant seenAt) {
-    this(name, startsAt, notes, evidence, seenAt, "");
+    this(name, startsAt, notes, evidence, seenAt, "", Optional.empty());
   }
 
   Alert(Name name, Instant startsAt, AlertMessage notes, AlertEvidence evidence) {
@@ -200,5 +202,9 @@ record Alert(
 
   Alert seen(Instant at) {
     return new Alert(name, startsAt, notes, evidence, at);
+  }
+
+  Alert withOnlySender(Optional<Instant> blindSince) {
+    return new Alert(name, startsAt, notes, evidence, seenAt, title, blindSince);
   }
 }

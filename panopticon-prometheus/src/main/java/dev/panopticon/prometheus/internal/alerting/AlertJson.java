@@ -80,6 +80,7 @@ final class AlertJson {
               name ->
                   alert.get("startsAt").instant().map(at -> new Alert(name, at, notes, evidence)))
           .map(one -> one.seen(annotations.get("last_seen").instant().orElse(Instant.EPOCH)))
+          .map(one -> one.withOnlySender(annotations.get("only_sender").instant()))
           .ifPresent(alerts::add);
     }
     return alerts;
@@ -112,6 +113,7 @@ final class AlertJson {
     state.put("targets", alert.evidence().targetsText());
     state.put(RULE_LABELS, String.join(", ", alert.name().custom().keySet()));
     state.put("last_seen", alert.seenAt().equals(Instant.EPOCH) ? "" : alert.seenAt().toString());
+    state.put("only_sender", alert.onlySender().map(Instant::toString).orElse(""));
     write(alert.name().labels(), alert.notes(), state, alert.startsAt(), endsAt);
   }
 

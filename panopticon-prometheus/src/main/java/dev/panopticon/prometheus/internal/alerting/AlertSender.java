@@ -198,7 +198,10 @@ public final class AlertSender {
     // The worst come first, in case that Alertmanager has a limit.
     ActiveAlerts.Notice shared = summaries.shared(due, now);
     return shared.withFiring(
-        shared.firing().stream().sorted(Comparator.comparing(Alert::severity).reversed()).toList());
+        shared.firing().stream()
+            .map(alert -> others.withOnlySender(alert, alerts.blindSince(), now))
+            .sorted(Comparator.comparing(Alert::severity).reversed())
+            .toList());
   }
 
   /** Alertmanager answers 200 even if a limit makes it drop alerts, so new ones are read back. */
@@ -265,7 +268,7 @@ public final class AlertSender {
     List<Alert> found = AlertJson.read(listed);
     if (!hasAdopted) {
       alerts.adopt(found, now);
-      found.stream().filter(alerts::wasJustBegun).forEach(others::acceptedEarlier);
+      found.stream().filter(alerts::wasOnlySender).forEach(others::acceptedEarlier);
     }
     List<JsonValue> silenced =
         listed.stream()

@@ -49,8 +49,7 @@ final class DeliveredIncidents {
   private Set<String> unclosed = Set.of();
   private boolean hasStarted;
 
-  /** The alerts that the tracker had before the first round. */
-  private List<Incident.Alert> restored = List.of();
+  private List<Incident> restored = List.of();
 
   DeliveredIncidents(AlertSettings settings) {
     this.settings = settings;
@@ -66,7 +65,7 @@ final class DeliveredIncidents {
     List<Incident> tracked = round.earlierIncidents();
     List<Incident> before = hasStarted ? Incidents.withAssigneesOf(tracked, incidents) : tracked;
     if (!hasStarted) {
-      restored = tracked.stream().flatMap(one -> one.alerts().stream()).toList();
+      restored = tracked;
       hasStarted = true;
     }
     beforeRound = before;
@@ -202,17 +201,18 @@ final class DeliveredIncidents {
   /** Alertmanager knows when a fault began. Only a saved state knows that it paged later. */
   private FoundAlert withTimeOfPage(Alert listed) {
     FoundAlert found = listed.asFound();
-    return restored(listed.name())
+    return restored.stream()
+        .flatMap(incident -> incident.alerts().stream())
+        .filter(own -> Alert.Name.of(listed.name().cluster(), own).equals(listed.name()))
+        .findFirst()
         .filter(own -> own.since().isAfter(found.alert().since()))
         .map(own -> new FoundAlert(own, found.checks(), found.targets(), found.seenAt()))
         .orElse(found);
   }
 
-  /** Returns the alert of this name that the tracker had before the first round. */
-  Optional<Incident.Alert> restored(Alert.Name name) {
-    return restored.stream()
-        .filter(own -> Alert.Name.of(name.cluster(), own).equals(name))
-        .findFirst();
+  /** Returns the incidents that the tracker had before the first round. */
+  List<Incident> restored() {
+    return restored;
   }
 
   private PagingOptions options() {

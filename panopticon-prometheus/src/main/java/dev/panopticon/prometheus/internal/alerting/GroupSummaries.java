@@ -128,6 +128,7 @@ final class GroupSummaries {
         new AlertMessage(summary, explanation, own.runbook(), own.links(), own.description()),
         alert.evidence(),
         alert.seenAt(),
-        summary.startsWith(own.summary()) ? "" : own.summary());
+        summary.startsWith(own.summary()) ? "" : own.summary(),
+        alert.onlySender());
   }
 }

@@ -62,6 +62,15 @@ final class OtherReplicas {
     firing.put(listed.name(), listed.seenAt());
   }
 
+  /**
+   * Has the alert about the source say so if no other replica sends it. The next run of this
+   * replica can then end it at once. The time tells the replicas apart, and each has saved its own.
+   */
+  Alert withOnlySender(Alert alert, Optional<Instant> blindSince, Instant now) {
+    boolean isAlone = isOfSource(alert) && !settings.isRecent(blindAt, now);
+    return alert.withOnlySender(isAlone ? blindSince : Optional.empty());
+  }
+
   /** Records what the Alertmanager has accepted from this replica. */
   void accepted(ActiveAlerts.Notice notice, Instant now) {
     acceptedChanges = notice.changes();

@@ -79,6 +79,7 @@ class PagerSimulationTest {
           within a brief gap          | maintain db, settle, lose node2, later, settle, lose node1, wait, prometheus down, wait, prometheus up, wait, timeout db, wait, answer db, %swait
           after a second lost node    | lose node2, settle, lose node1, prometheus down, wait, prometheus up, wait, wait, %swait
           as an exceeding fault ends  | disk low, settle, acknowledge db, lose node2, settle, return node2, %swait
+          between two gaps            | timeout failed, settle, answer failed, %swait, prometheus down, settle, prometheus up
           as a second outage begins   | fail cache node1, lose node2, settle, return node2, wait, wait, release flawed, wait, %swait
           """)
   void restart_atARareMoment_changesNoNotification(String name, String story) {

@@ -54,6 +54,9 @@ class PairSimulationTest {
           blind a, blind b, 4, see a, 6, replace a, 6, see b, 6            | source | FR
           blind a, blind b, 4, kill a, see a, start a, 6, see b, 6         | source | FR
           blind a, blind b, 1, kill a, 9, see a, start a, 6, see b, 6      | source | FR
+          blind b, blind a, 5, kill b, see b, start b, 6, see a, 6         | source | FR
+          blind a, 4, kill a, blind b, 9, see a, start a, 6, see b, 6      | source | FR
+          blind a, 4, kill a, see a, start a, 1, blind a, 4                | source | FRF
           blind a, 4, kill a, 6                                            | source | FR
           """)
   void story_givesTheseNotifications(String events, String group, String expected) {
