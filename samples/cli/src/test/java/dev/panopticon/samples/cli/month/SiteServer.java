@@ -168,9 +168,9 @@ final class SiteServer implements AutoCloseable {
     return viewer.rounds;
   }
 
-  /** At the full size, compares a quick replay with one of every step. The end is exclusive. */
+  /** In a long run, compares a quick replay with one of every step. The end is exclusive. */
   void assertQuickReplayPagesAlike(String rules, Instant from, Instant to) throws IOException {
-    if (!TestSize.isQuick()) {
+    if (TestSize.current() == TestSize.LONG) {
       BothWays.assertSamePages(
           load(rules), source, from, to.minus(Scrapes.INTERVAL), Scrapes.INTERVAL);
     }

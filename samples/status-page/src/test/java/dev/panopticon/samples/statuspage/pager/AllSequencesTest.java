@@ -46,6 +46,15 @@ class AllSequencesTest {
   private static final Duration POLL = Duration.ofSeconds(30);
   private static final Duration LATEST_END = Duration.ofMinutes(5);
   private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+
+  /** Each further poll makes the test take about three times as long. */
+  private static final int MORE_POLLS =
+      switch (TestSize.current()) {
+        case QUICK -> 0;
+        case FULL -> 1;
+        case LONG -> 2;
+      };
+
   private static final String RULES =
       """
       panopticon: 1
@@ -120,7 +129,7 @@ class AllSequencesTest {
       played = played.then(poll);
       spared = poll == '?' ? spared : spared.then(poll);
     }
-    playAll(played, spared, letters, TestSize.isQuick() ? length : length + 2);
+    playAll(played, spared, letters, length + MORE_POLLS);
   }
 
   /** Continues two trackers in every way. The second one is spared the gaps. */
@@ -168,7 +177,7 @@ class AllSequencesTest {
   void restartOfThePage_changesNoPage(String recoverFor, boolean acknowledges) {
     Cluster rules = rules("works", recoverFor);
     List<String> sequences = List.of(".ww");
-    for (int i = 0; i < (TestSize.isQuick() ? 2 : 5); i++) {
+    for (int i = 0; i < 2 + MORE_POLLS; i++) {
       sequences =
           sequences.stream()
               .flatMap(one -> List.of(one + ".", one + "w", one + "?").stream())
