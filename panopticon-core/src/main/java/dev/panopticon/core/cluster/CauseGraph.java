@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -173,18 +174,30 @@ final class CauseGraph {
 
   /**
    * Faults can explain each other in a circle of guesses and certain edges, which would leave them
-   * without a root cause. Those among them that only a guess explains become root causes.
+   * without a root cause. Those among them that only a guess explains become root causes. A
+   * component that is certain to suffer from another one is spared, if that is enough.
    */
   private void breakCycles() {
+    BitSet certain = new BitSet();
+    surelyExplains.forEach(certain::or);
+    Set<String> victims = new HashSet<>();
+    certain.stream().forEach(index -> victims.add(troubles.get(index).component().id()));
+    dropCausesOfStranded(fault -> !victims.contains(fault.component().id()));
+    dropCausesOfStranded(fault -> !certain.get(fault.index()));
+  }
+
+  /** Makes root causes of some of the faults that no root cause leads to. */
+  private void dropCausesOfStranded(Predicate<Trouble> which) {
     BitSet roots = new BitSet();
     roots.set(0, troubles.size());
     roots.andNot(explained);
     BitSet stranded = (BitSet) explained.clone();
     stranded.andNot(closure(roots, explains));
-    if (!stranded.isEmpty()) {
-      surelyExplains.forEach(stranded::andNot);
-      explained.andNot(stranded);
-      explains.forEach(faults -> faults.andNot(stranded));
+    BitSet dropped = new BitSet();
+    stranded.stream().filter(index -> which.test(troubles.get(index))).forEach(dropped::set);
+    if (!dropped.isEmpty()) {
+      explained.andNot(dropped);
+      explains.forEach(faults -> faults.andNot(dropped));
     }
   }
 }

@@ -60,6 +60,28 @@ class CallsIT {
         .isEqualTo("This explains the failed requests of basket.");
   }
 
+  /** Nothing is known of the calls of the last services, so each may need the other chain. */
+  @Test
+  void twoChainsThatFailTogether_areBlamedOnTheirEnds() throws Exception {
+    Workload stock = site.deploy("shop", "stock", Program.SPRING);
+    Workload basket = site.deploy("shop", "basket", Program.SPRING);
+    Workload ledger = site.deploy("shop", "ledger", Program.SPRING);
+    Workload billing = site.deploy("shop", "billing", Program.SPRING);
+    basket.needs(stock);
+    billing.needs(ledger);
+    site.deploy("shop", "orders", Program.SPRING).needs(basket);
+    site.deploy("shop", "invoices", Program.SPRING).needs(billing);
+
+    ClusterStatus status =
+        after(
+            () -> {
+              stock.errorShare = 1;
+              ledger.errorShare = 1;
+            });
+
+    assertThat(status.causes()).map(Cause::id).containsExactlyInAnyOrder("stock", "ledger");
+  }
+
   @Test
   void failures_ofACallerWhoseCallsSucceed_areOnlyAGuess() throws Exception {
     Workload stock = site.deploy("shop", "stock", Program.SPRING);
