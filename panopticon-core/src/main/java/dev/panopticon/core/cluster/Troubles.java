@@ -1,5 +1,6 @@
 package dev.panopticon.core.cluster;
 
+import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Meaning;
 import dev.panopticon.core.check.VoterStatus;
@@ -288,20 +289,35 @@ final class Troubles {
 
   /** Returns whether a fault's component counts failed calls to that of a trouble. */
   boolean countsFailedCalls(Trouble fault, Trouble callee) {
-    CheckStatus symptom = fault.check();
-    if (symptom == null || !fault.countsFailures()) {
-      return false;
-    }
-    return checks(callee.component().id()).stream()
-        .map(CheckStatus::measured)
-        .filter(one -> Signs.countsFailures(one.check()))
-        .filter(one -> one.check().voters().by().equals(List.of("job")))
-        .flatMap(one -> one.voters().stream())
-        .filter(VoterStatus::provesFault)
-        .anyMatch(
-            caller ->
-                symptom.check().queries().stream()
-                    .anyMatch(one -> QueryFacts.of(one.text()).jobs().contains(caller.voter())));
+    return fault.countsFailures()
+        && checks(callee.component().id()).stream()
+            .map(CheckStatus::measured)
+            .filter(one -> isByCaller(one.check()))
+            .flatMap(one -> one.voters().stream())
+            .filter(VoterStatus::provesFault)
+            .anyMatch(caller -> failingJobs(fault).anyMatch(caller.voter()::equals));
+  }
+
+  /**
+   * Returns the jobs whose requests fail in a fault. The counts of callers name none, but repeat
+   * those of the service itself if these are as bad.
+   */
+  private Stream<String> failingJobs(Trouble fault) {
+    CheckStatus check = fault.check();
+    Stream<Trouble> repeats =
+        check != null && isByCaller(check.check())
+            ? related
+                .of(fault.component())
+                .filter(one -> one.showsFailures() && one.isAsBadAs(fault))
+            : Stream.empty();
+    return Stream.concat(Stream.of(fault), repeats)
+        .flatMap(one -> Stream.ofNullable(one.check()))
+        .flatMap(one -> one.check().queries().stream())
+        .flatMap(query -> QueryFacts.of(query.text()).jobs().stream());
+  }
+
+  private static boolean isByCaller(Check check) {
+    return Signs.countsFailures(check) && check.voters().by().equals(List.of("job"));
   }
 
   /** Returns whether a fault is of a probe that gets the status 404. */

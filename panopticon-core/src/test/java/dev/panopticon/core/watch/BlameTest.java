@@ -56,6 +56,7 @@ class BlameTest {
           cycle: a fault before a symptom      | a: b maybe; b: a maybe                 | a/errors critical, b/errors critical, b/disk critical     | b critical
           cycle: symptoms tie without a time   | a: b maybe; b: a maybe                 | a/errors critical, b/errors critical                      | a critical, b critical
           cycle: a circle of explanations      | a: b hard; b: c maybe; c: d hard; d: a maybe | a/disk critical, b/errors critical, c/disk critical, d/errors critical | b critical, d critical
+          cycle: a known victim stays one      | a: b hard; b: c maybe; c: d hard; d: a maybe; e: f hard, a maybe; f | a/disk critical, b/errors critical, c/disk critical, d/errors critical, e/errors critical, e/disk warning, f/disk warning | b critical, d critical, f warning
           more explained faults come first     | x: one hard; y: one hard; one; app: two soft; two | one/up critical, two/up critical, app/errors critical | two critical, one critical
           a proven fault before a silent exporter | store1; store2; app: store1 maybe, store2 maybe | store1/up critical, store2/login critical, app/errors critical | store2 critical, store1 unknown
           only among causes of others  | store; db | store/up critical, db/disk critical | store critical, db critical

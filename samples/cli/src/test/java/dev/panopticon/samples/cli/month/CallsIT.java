@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.cluster.LinkKind;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.testing.Sampled;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +82,32 @@ class CallsIT {
             });
 
     assertThat(status.causes()).map(Cause::id).containsExactlyInAnyOrder("stock", "ledger");
+    // A guess would let the failed calls of orders page again if they became critical later.
+    assertThat(status.component("basket").orElseThrow().link()).contains(LinkKind.MEASURED);
+    assertThat(causesOfCallsToBasket(status)).isNotEmpty().noneMatch(Fault.Cause::isGuess);
+  }
+
+  @Test
+  void failedCalls_thatAreWorseThanTheRequestsThatArrive_areOnlyAGuess() throws Exception {
+    Workload stock = site.deploy("shop", "stock", Program.SPRING);
+    Workload basket = site.deploy("shop", "basket", Program.SPRING).needs(stock);
+    site.deploy("shop", "orders", Program.SPRING).needs(basket);
+
+    ClusterStatus status =
+        after(
+            () -> {
+              stock.errorShare = 0.07;
+              basket.isCutOff = true;
+            });
+
+    assertThat(causesOfCallsToBasket(status)).isNotEmpty().allMatch(Fault.Cause::isGuess);
+  }
+
+  private static List<Fault.Cause> causesOfCallsToBasket(ClusterStatus status) {
+    return status.faults().stream()
+        .filter(one -> one.component().equals("basket") && one.check().equals("callers"))
+        .flatMap(one -> one.causes().stream())
+        .toList();
   }
 
   @Test

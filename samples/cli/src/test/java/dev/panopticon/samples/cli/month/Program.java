@@ -142,7 +142,7 @@ interface Program {
     for (Workload callee : self.needs) {
       if (!callee.isStateful && callee.program != GRPC) {
         String call = api + ",client_name=" + callee.service;
-        answers(callee, ofPod / 2)
+        (callee.isCutOff ? Map.of(503, ofPod / 2) : answers(callee, ofPod / 2))
             .forEach(
                 (code, rate) ->
                     out.timer(

@@ -29,6 +29,9 @@ final class Workload {
   /** Whether a quota or a policy keeps Kubernetes from creating its pods. */
   boolean isRefused;
 
+  /** Whether the calls of other workloads no longer arrive, while other requests still do. */
+  boolean isCutOff;
+
   long createdAt;
   int replicas = 2;
   int version = 1;
@@ -117,7 +120,8 @@ final class Workload {
 
   /** Returns the share of requests that fail, as a caller sees it. */
   double failingShare() {
-    double needed = needs.stream().mapToDouble(Workload::failingShare).max().orElse(0);
+    double needed =
+        needs.stream().mapToDouble(one -> one.isCutOff ? 1 : one.failingShare()).max().orElse(0);
     return readyPods() == 0 || !isSelected ? 1 : Math.max(errorShare, needed / 2);
   }
 }
