@@ -178,7 +178,7 @@ record FailureStates(Observation round, Blame blame, Acknowledgements acknowledg
         || !part.isAnnounced()
         || !part.hasAlert()
         || shown(part) == State.OVER
-        || part.passed(round.at).compareTo(Times.LINGER) >= 0) {
+        || hasWaitedLongEnough(part)) {
       return false;
     }
     boolean isCause = part.component().equals(incident.cause);
@@ -201,6 +201,16 @@ record FailureStates(Observation round, Blame blame, Acknowledgements acknowledg
     return !round.isSilenced(Objects.requireNonNull(incident.alerts.get(part.component())))
         && incident.alerts.values().stream()
             .anyMatch(alert -> alert.severity() == Rating.CRITICAL && round.isSilenced(alert));
+  }
+
+  /** For a target, a gap counts too, as it does towards its next outage. */
+  private boolean hasWaitedLongEnough(TrackedFailure part) {
+    Place place = part.place;
+    return part.passed(round.at).compareTo(Times.LINGER) >= 0
+        || (!place.target().isEmpty()
+            && round.ratings.inEffect(place.component(), place.check()).isHealthy()
+            && !round.isWithin(
+                Times.LINGER, round.ratings.since(place.component(), place.check())));
   }
 
   /** A rule that is merely missing shows no recovery, unlike one that was switched off. */

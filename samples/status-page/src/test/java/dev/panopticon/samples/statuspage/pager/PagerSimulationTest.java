@@ -148,6 +148,9 @@ class PagerSimulationTest {
           the same, acknowledged as the gap begins  | disk full, wait, timeout failed, wait, acknowledge db, settle, answer failed
           the same, with a second gap               | disk full, wait, timeout failed, settle, acknowledge db, answer failed, wait, timeout failed, settle, answer failed
           a cause recovers behind a slow query      | lose node3, wait, timeout db, settle
+          a repaired backend waits through a gap    | release flawed, fail proxy cart, wait, wait, repair proxy cart, wait, prometheus down, later
+          the same, and it fails again              | release flawed, fail proxy cart, wait, wait, repair proxy cart, wait, prometheus down, later, prometheus up, wait, wait, wait, fail proxy cart
+          the same, for an address                  | release flawed, fail probe blog, settle, repair probe blog, wait, prometheus down, later, later
           a hold time runs out in a gap              | disk low, wait, prometheus down, wait, acknowledge db
           removed after its recovery                | fail cache node2, settle, acknowledge cache, repair cache node2, wait, rules cut-off
           removed before its alert is taken over    | disk low, wait, page down, disk ok, page up, alertmanager unreachable, wait, rules cut-off
