@@ -10,6 +10,7 @@ import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.prometheus.scrape.ScrapeJob;
 import dev.panopticon.prometheus.scrape.ScrapeSource;
 import dev.panopticon.testing.Jvm;
+import dev.panopticon.testing.Sampled;
 import java.io.File;
 import java.net.URI;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Answers and scrapes around the limit of a process with 123 MiB, which is an eighth. */
+@Sampled
 class SmallMemoryIT {
   private static final Duration DEADLINE = Duration.ofSeconds(60);
 

@@ -9,6 +9,7 @@ import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Jvm;
 import dev.panopticon.testing.Polling;
 import dev.panopticon.testing.Programs;
+import dev.panopticon.testing.Sampled;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The files of the setup guide, with paths and ports of this test in place of theirs. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Sampled
 class DeploymentIT {
   private static final String JAVA = Jvm.command().get(0);
 

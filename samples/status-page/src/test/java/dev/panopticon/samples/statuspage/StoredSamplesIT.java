@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Backfill;
 import dev.panopticon.testing.Programs;
+import dev.panopticon.testing.Sampled;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** A new page beside a real Prometheus that has a past. */
+@Sampled
 class StoredSamplesIT {
   private static final Pattern REQUESTS =
       Pattern.compile("(?m)^prometheus_http_requests_total\\S*/api/v1/query\\S* (\\d+)");

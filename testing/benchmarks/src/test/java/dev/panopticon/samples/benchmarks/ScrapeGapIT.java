@@ -18,6 +18,7 @@ import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Backfill;
 import dev.panopticon.testing.Programs;
+import dev.panopticon.testing.Sampled;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Watches and replays on a real Prometheus that has not scraped for a while. Second 0 is the end of
  * the gap.
  */
+@Sampled
 class ScrapeGapIT {
   private static final String RULES =
       """

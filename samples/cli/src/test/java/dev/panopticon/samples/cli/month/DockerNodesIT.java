@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.testing.Sampled;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Three Docker machines with one service each, and the rules from {@code init}. */
+@Sampled
 class DockerNodesIT {
   private static final List<String> MACHINES = List.of("ash", "birch", "cedar");
   private static final String LABEL = ",container_label_com_docker_";

@@ -11,6 +11,7 @@ import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.Media;
 import com.sun.net.httpserver.HttpServer;
 import dev.panopticon.samples.statuspage.RunningPage;
+import dev.panopticon.testing.Sampled;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Three clusters in one process, of which one has lost a node: list, frame, print, local time. */
 @ExtendWith(Chromium.Shared.class)
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Sampled
 class ClustersIT {
   private static final String NODE_GONE = "Warehouse is down: node3 is gone";
 

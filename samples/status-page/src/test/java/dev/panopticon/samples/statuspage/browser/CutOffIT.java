@@ -6,6 +6,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import dev.panopticon.samples.statuspage.RunningPage;
+import dev.panopticon.testing.Sampled;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A page that gets less than it asks for shows what it has, and never as more than it is. */
 @ExtendWith(Chromium.Shared.class)
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Sampled
 class CutOffIT {
   private static final int MORE_THAN_CONNECTIONS = 8;
   private static final int OVER_THE_PATIENCE_MILLIS = 26_000;

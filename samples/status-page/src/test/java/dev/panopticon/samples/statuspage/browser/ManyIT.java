@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.samples.statuspage.RunningPage;
+import dev.panopticon.testing.Sampled;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Sixty components on two hundred nodes: wall, overview and map. */
 @ExtendWith(Chromium.Shared.class)
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Sampled
 class ManyIT {
   @TempDir Path temp;
 

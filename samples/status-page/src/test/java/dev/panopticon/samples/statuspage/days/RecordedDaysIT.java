@@ -14,6 +14,7 @@ import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.samples.statuspage.days.EventScore.Verdict;
 import dev.panopticon.testing.Generation;
 import dev.panopticon.testing.Recordings;
+import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,7 +94,8 @@ class RecordedDaysIT {
           "node2, node3 are gone");
 
   /** The recordings that are also rated without the server, by the evaluator of the core. */
-  private static final List<String> EVALUATED = List.of("cluster/blog", "docker/compose");
+  private static final List<String> EVALUATED =
+      TestSize.isQuick() ? List.of("docker/compose") : List.of("cluster/blog", "docker/compose");
 
   private static final Duration INTERVAL = Duration.ofSeconds(EventScore.INTERVAL_SECONDS);
   private static final Map<String, List<Verdict>> VERDICTS = new TreeMap<>();
