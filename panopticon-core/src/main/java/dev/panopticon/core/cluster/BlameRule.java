@@ -448,7 +448,7 @@ enum BlameRule {
 
   /** Failed calls that the caller itself has counted are measured, whichever rule finds them. */
   final boolean isGuess(Trouble cause, Trouble fault, Troubles all) {
-    return (certainty == Certainty.GUESS && !all.countsFailedCalls(fault, cause))
+    return (certainty == Certainty.GUESS && !all.failedCalls().link(fault, cause))
         || (certainty == Certainty.AS_BEFORE && cause.wasGuessFor(fault));
   }
 

@@ -1,16 +1,13 @@
 package dev.panopticon.core.cluster;
 
-import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.check.Meaning;
-import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.Kind;
 import dev.panopticon.core.evidence.Position;
 import dev.panopticon.core.evidence.ProbeSteps;
 import dev.panopticon.core.evidence.RecentChange;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.internal.lazy.Memoized;
-import dev.panopticon.core.internal.promql.QueryFacts;
 import dev.panopticon.core.node.Nodes;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Snapshot;
@@ -56,6 +53,7 @@ final class Troubles {
   private final Map<Integer, Boolean> isDownAlone = new HashMap<>();
 
   private final ProxyBackends backends;
+  private final FailedCalls failedCalls;
   private final Supplier<SlowServices> slowServices;
   private final Supplier<InnerStacks> innerStacks;
 
@@ -114,6 +112,7 @@ final class Troubles {
     }
 
     backends = new ProxyBackends(cluster, checks, related, one -> unreached.get(one.index()));
+    failedCalls = new FailedCalls(checks, related);
     slowServices = new Memoized<>(() -> new SlowServices(cluster, faults(), checks, snapshot.at()));
     innerStacks = new Memoized<>(() -> new InnerStacks(cluster, faults()));
     faults().forEach(fault -> repeated.put(fault.index(), workloads.repeatedBy(fault)));
@@ -157,6 +156,10 @@ final class Troubles {
 
   ProxyBackends backends() {
     return backends;
+  }
+
+  FailedCalls failedCalls() {
+    return failedCalls;
   }
 
   SlowServices slowServices() {
@@ -285,39 +288,6 @@ final class Troubles {
             Signs.hasOnlySilentExporters(checks(id))
                 && !HangingExporters.hasAny(trouble.component(), snapshot)
                 && !Blindness.hasLostExporter(checks(id), nodes.get()));
-  }
-
-  /** Returns whether a fault's component counts failed calls to that of a trouble. */
-  boolean countsFailedCalls(Trouble fault, Trouble callee) {
-    return fault.countsFailures()
-        && checks(callee.component().id()).stream()
-            .map(CheckStatus::measured)
-            .filter(one -> isByCaller(one.check()))
-            .flatMap(one -> one.voters().stream())
-            .filter(VoterStatus::provesFault)
-            .anyMatch(caller -> failingJobs(fault).anyMatch(caller.voter()::equals));
-  }
-
-  /**
-   * Returns the jobs whose requests fail in a fault. The counts of callers name none, but repeat
-   * those of the service itself if these are as bad.
-   */
-  private Stream<String> failingJobs(Trouble fault) {
-    CheckStatus check = fault.check();
-    Stream<Trouble> repeats =
-        check != null && isByCaller(check.check())
-            ? related
-                .of(fault.component())
-                .filter(one -> one.showsFailures() && one.isAsBadAs(fault))
-            : Stream.empty();
-    return Stream.concat(Stream.of(fault), repeats)
-        .flatMap(one -> Stream.ofNullable(one.check()))
-        .flatMap(one -> one.check().queries().stream())
-        .flatMap(query -> QueryFacts.of(query.text()).jobs().stream());
-  }
-
-  private static boolean isByCaller(Check check) {
-    return Signs.countsFailures(check) && check.voters().by().equals(List.of("job"));
   }
 
   /** Returns whether a fault is of a probe that gets the status 404. */
