@@ -15,6 +15,7 @@ import dev.panopticon.samples.cli.ServiceSamples.Life;
 import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.samples.lab.UndatedRelay;
 import dev.panopticon.testing.Programs;
+import dev.panopticon.testing.Sampled;
 import dev.panopticon.testing.SourceClocks;
 import dev.panopticon.testing.TestSize;
 import java.io.IOException;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The shipped families, {@code init} and the docs' shop, on a real Prometheus. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Sampled
 class FamiliesIT {
   private static final Path PAGE = Path.of("../../docs/rules/many-services.md");
   private static final Pattern FILE =

@@ -16,6 +16,7 @@ import dev.panopticon.samples.lab.Await;
 import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Polling;
 import dev.panopticon.testing.Programs;
+import dev.panopticon.testing.Sampled;
 import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code panopticon init} for a real Prometheus with the series of several Kubernetes clusters. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Sampled
 class InitKubernetesIT {
   private static final String NOTHING = "nothing";
   private static final String CONFIG =

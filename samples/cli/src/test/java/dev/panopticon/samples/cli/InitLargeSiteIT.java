@@ -14,6 +14,7 @@ import dev.panopticon.rules.draft.DraftException;
 import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Backfill;
 import dev.panopticon.testing.Generation;
+import dev.panopticon.testing.Sampled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The queries of {@code init} on a real Prometheus, and its messages if one is not answered. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Sampled
 class InitLargeSiteIT {
   private static final String LONG_NAME = "production-payments-and-billing-service-";
   private static final String TIMER = "http_server_request_duration_seconds";

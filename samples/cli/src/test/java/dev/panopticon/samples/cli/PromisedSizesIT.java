@@ -115,7 +115,7 @@ class PromisedSizesIT {
   @ParameterizedTest(name = "{0}")
   @MethodSource("sizes")
   void files_justWithinALimit_giveTheRightResult(Size size) throws Throwable {
-    if (!size.name().startsWith("2,000 workloads")) {
+    if (!size.name().equals("2,000 workloads")) {
       TestSize.skipUnlessIncluded(size.name(), ONE_IN);
     }
     size.input().accept(new LargeFiles(folder));

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.sun.net.httpserver.HttpServer;
 import dev.panopticon.testing.Polling;
 import dev.panopticon.testing.Programs;
+import dev.panopticon.testing.Sampled;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The packs for the servers of Debian, on those servers and their exporters. */
+@Sampled
 class RealServersIT {
   private static final boolean IS_ROOT = System.getProperty("user.name").equals("root");
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.testing.Jvm;
+import dev.panopticon.testing.Sampled;
 import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The jar as people run it: a process of its own, from the root of the repository. */
+@Sampled
 class RunnableJarIT {
   private static final Path ROOT = Path.of("../..");
   private static final Path JAR = Path.of("target/panopticon.jar");

@@ -23,6 +23,7 @@ import dev.panopticon.rules.draft.DraftException;
 import dev.panopticon.samples.lab.ServerProcess;
 import dev.panopticon.testing.Backfill;
 import dev.panopticon.testing.Programs;
+import dev.panopticon.testing.Sampled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +51,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules of {@code init} on a real Prometheus, with and without skipping queries. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Sampled
 class SkippedQueriesIT {
   private static final int MINUTES = 45;
   private static final int SCRAPE_SECONDS = 15;

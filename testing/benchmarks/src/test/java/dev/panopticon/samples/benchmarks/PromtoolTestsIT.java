@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.panopticon.rules.trial.RuleTest;
 import dev.panopticon.rules.trial.RuleTests;
 import dev.panopticon.testing.Generation;
+import dev.panopticon.testing.Sampled;
 import dev.panopticon.testing.TestSize;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The series of the packs' rule tests give the same results in a real Prometheus. */
+@Sampled
 class PromtoolTestsIT {
   @ParameterizedTest
   @EnumSource(Generation.class)

@@ -2,6 +2,7 @@ package dev.panopticon.samples.drills;
 
 import dev.panopticon.prometheus.PrometheusSource;
 import dev.panopticon.samples.lab.ServerProcess;
+import dev.panopticon.testing.Sampled;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** etcd by its own metrics: a majority of the members serves. */
+@Sampled
 class EtcdIT {
   @TempDir Path folder;
 

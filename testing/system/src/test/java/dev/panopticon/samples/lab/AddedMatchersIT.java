@@ -12,6 +12,7 @@ import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.prometheus.PrometheusSource;
 import dev.panopticon.testing.Backfill;
 import dev.panopticon.testing.Generation;
+import dev.panopticon.testing.Sampled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @ParameterizedClass
 @EnumSource(Generation.class)
+@Sampled
 class AddedMatchersIT {
   private static final Path VALID =
       Path.of("../../panopticon-rules/src/test/resources/promql/valid.txt");

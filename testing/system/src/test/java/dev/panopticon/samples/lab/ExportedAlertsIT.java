@@ -14,6 +14,7 @@ import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.export.ExportOptions;
 import dev.panopticon.testing.Generation;
 import dev.panopticon.testing.Programs;
+import dev.panopticon.testing.Sampled;
 import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.yaml.snakeyaml.Yaml;
 
 /** Exported alerts of random clusters, from a real Prometheus to a real Alertmanager. */
+@Sampled
 class ExportedAlertsIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final int CLUSTERS = Integer.getInteger("clusters", TestSize.isQuick() ? 8 : 25);

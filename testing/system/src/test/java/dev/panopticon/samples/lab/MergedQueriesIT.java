@@ -18,6 +18,7 @@ import dev.panopticon.testing.GeneratedPods;
 import dev.panopticon.testing.Generation;
 import dev.panopticon.testing.Polling;
 import dev.panopticon.testing.RemoteWrite;
+import dev.panopticon.testing.Sampled;
 import dev.panopticon.testing.TestSize;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -48,6 +49,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** On real servers, a query gets the same samples whether it is merged or sent alone. */
+@Sampled
 class MergedQueriesIT {
   private static final Instant NOW = Instant.now().truncatedTo(ChronoUnit.MINUTES);
   private static final Duration STEP = Duration.ofMinutes(1);

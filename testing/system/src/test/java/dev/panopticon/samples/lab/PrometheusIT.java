@@ -15,6 +15,7 @@ import dev.panopticon.rules.RuleFiles;
 import dev.panopticon.rules.live.LiveCheck;
 import dev.panopticon.testing.Generation;
 import dev.panopticon.testing.Programs;
+import dev.panopticon.testing.Sampled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The lab's scrapes and a real node exporter, through a real Prometheus. */
 @ParameterizedClass
 @EnumSource(Generation.class)
+@Sampled
 class PrometheusIT {
   private static final Path QUERIES =
       Path.of("..", "..", "panopticon-rules", "src", "test", "resources", "promql");

@@ -14,6 +14,7 @@ import dev.panopticon.prometheus.scrape.ScrapeJob;
 import dev.panopticon.prometheus.scrape.ScrapeSource;
 import dev.panopticon.prometheus.scrape.TargetGroup;
 import dev.panopticon.testing.Programs;
+import dev.panopticon.testing.Sampled;
 import dev.panopticon.testing.TestSize;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares directly scraped samples with those of a real Prometheus. */
+@Sampled
 class ScrapeIT {
   private static final int TEXTS = Integer.getInteger("scrape.texts", TestSize.of(400));
   private static final List<String> COMMENTS =

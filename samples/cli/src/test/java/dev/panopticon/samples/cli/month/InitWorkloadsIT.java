@@ -8,6 +8,7 @@ import static dev.panopticon.samples.cli.month.Program.WITHOUT_METRICS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.testing.Sampled;
 import dev.panopticon.testing.TestSize;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The file from {@code init} describes the site, and not each of its workloads. */
+@Sampled
 class InitWorkloadsIT {
   private static final List<Program> PROGRAMS = List.of(HTTP, SPRING, GRPC, WITHOUT_METRICS);
   private static final int SERVICES_PER_TEAM = 10;
