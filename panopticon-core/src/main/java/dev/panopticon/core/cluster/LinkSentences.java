@@ -56,6 +56,9 @@ record LinkSentences(ClusterStatus status, Function<RootCause, String> fault) {
 
   /** A probe or the reader of a log does not fail itself, but its addresses or sites do. */
   private Stream<String> whatFails(String id) {
+    if (id.equals(RootCause.SOURCE)) {
+      return Stream.of("the source of samples");
+    }
     ComponentStatus component = status.component(id).orElseThrow();
     Position position = component.component().position();
     List<String> observed =
@@ -117,11 +120,13 @@ record LinkSentences(ClusterStatus status, Function<RootCause, String> fault) {
   }
 
   private String when(RootCause guess, ComponentStatus component) {
-    ComponentStatus other = status.component(guess.id()).orElseThrow();
-    if (other.isRecovering()) {
+    // The source of samples is no component.
+    Optional<ComponentStatus> other = status.component(guess.id());
+    if (other.filter(ComponentStatus::isRecovering).isPresent()) {
       return "until just now";
     }
-    Optional<Instant> start = other.since().filter(any -> !other.isFirstSeen());
+    Optional<Instant> start =
+        other.filter(one -> !one.isFirstSeen()).flatMap(ComponentStatus::since);
     Duration lead =
         start
             .flatMap(at -> component.since().map(own -> Duration.between(at, own)))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.Component;
@@ -22,7 +23,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -121,9 +121,13 @@ class RootCausePropertiesTest {
     }
   }
 
-  @Test
-  void watch_deadExporterAndASymptomThatWaitsAfterAGap_hidesNoFault() {
-    watch_anyHistory_hidesNoFaultAndIgnoresTheOrder(-373);
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "a dead exporter and a symptom that waits after a gap, -373",
+    "a guess leads to a component whose queries fail, -208"
+  })
+  void watch_rareHistory_hidesNoFault(String name, long seed) {
+    watch_anyHistory_hidesNoFaultAndIgnoresTheOrder(seed);
   }
 
   @Property(tries = 1000)
@@ -179,6 +183,19 @@ class RootCausePropertiesTest {
     Set<String> causes = ratingsOfCauses(status).keySet();
     String explanation = status.explain();
     assertThat(status.rating().isHealthy() || !causes.isEmpty()).as(explanation).isTrue();
+    assertThat(status.summary()).isNotBlank();
+    for (Cause cause : status.causes()) {
+      assertThat(List.of(cause.title(), cause.sentence()))
+          .as(explanation)
+          .noneMatch(String::isBlank);
+      assertThat(
+              cause.firstStep()
+                  + cause.effects()
+                  + cause.users()
+                  + cause.why()
+                  + cause.otherFaults())
+          .doesNotContain("null");
+    }
     for (ComponentStatus component : status.components()) {
       if (component.role() == Role.MASKED) {
         assertThat(component.explainedBy()).as(explanation).isNotEmpty().isSubsetOf(causes);
