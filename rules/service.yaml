@@ -55,13 +55,14 @@ checks:
     title: Restarts in 15 minutes
     fault: keeps restarting
     # A crash loop: each instance that is up has gone down three times in 5 minutes, and not only missed scrapes.
-    # The first two lines give such instances the label `crashing`. The third counts the restarts of all others: only a
+    # The first two lines give such instances a series with the label `crashing`. The third counts restarts: only a
     # restart makes that difference fall. A start time that creeps with the clock rises too slowly.
     # One that jumps with the clock is no restart if it lies over an hour back.
+    # With `or on`, VictoriaMetrics 1.79 would keep the label after the loop has ended.
     query: >-
       label_replace(resets(up{job="${service_job}"}[5m]) >= 3 unless max_over_time(process_start_time_seconds{job="${service_job}"}[5m]) < time() - 300
       unless on (job) (up{job="${service_job}"} == 1 unless resets(up{job="${service_job}"}[5m]) >= 3), "crashing", "all", "", "")
-      or on (job, instance) resets((time() / 3 - process_start_time_seconds{job="${service_job}"})[15m:30s]) * (time() - max_over_time(process_start_time_seconds{job="${service_job}"}[15m]) < bool 3600)
+      or resets((time() / 3 - process_start_time_seconds{job="${service_job}"})[15m:30s]) * (time() - max_over_time(process_start_time_seconds{job="${service_job}"}[15m]) < bool 3600)
     voters: 0
     healthy: value < 4 && labels.crashing == ""    # ours: a release, its rollback and a second release are three
     warning: labels.crashing == ""

@@ -2,6 +2,7 @@ package dev.panopticon.samples.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.ComponentStatus;
@@ -33,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
@@ -106,6 +108,7 @@ class PackEnginesIT {
     writeHistograms(common, current);
     writeYoungSeries(common);
     writePushedJobs(common);
+    writeRestarts(common);
     writeDottedNames(current);
     common.add("written_last", Map.of(), 0, 0, age -> 1);
     current.sendTo(SERVERS.get(0).uri());
@@ -252,6 +255,27 @@ class PackEnginesIT {
     }
   }
 
+  private static void writeRestarts(RemoteWrite request) {
+    long now = NOW.getEpochSecond();
+    Map<String, IntPredicate> isUp =
+        Map.of(
+            "dead", age -> age > 480,
+            "crashing", age -> age > 240 || age % 60 < 30,
+            "repaired", age -> age > 840 || age < 600 || age % 60 < 30);
+    isUp.forEach(
+        (state, answers) -> {
+          Map<String, String> target = Map.of("job", "restarts/" + state, "instance", "a");
+          request.add("up", target, 1_800, 0, age -> answers.test(age) ? 1 : 0);
+          int lastStart = state.equals("dead") ? 86_400 : state.equals("crashing") ? 20 : 620;
+          request.add(
+              "process_start_time_seconds",
+              target,
+              1_800,
+              state.equals("dead") ? 495 : 0,
+              age -> now - (age > lastStart ? 86_400 : lastStart));
+        });
+  }
+
   private static void writeDottedNames(RemoteWrite request) {
     for (String name : renamedHistograms().toList()) {
       String separator = name.contains(".") ? "." : "_";
@@ -368,6 +392,31 @@ class PackEnginesIT {
     }
   }
 
+  /** In VictoriaMetrics, {@code or on} fills the gaps of a series with the values of another. */
+  @ParameterizedTest(name = "{0}, replayed for {1} minutes")
+  @CsvSource({
+    "dead,     0,  HEALTHY",
+    "crashing, 0,  CRITICAL",
+    "crashing, 15, CRITICAL",
+    "repaired, 0,  HEALTHY",
+    "repaired, 15, HEALTHY"
+  })
+  void httpService_onEachServer_keepsRestartingOnlyInACrashLoop(
+      String state, int minutes, Rating expected) throws IOException {
+    Check restarts =
+        httpService("restarts/" + state).components().get(0).checks().stream()
+            .filter(one -> one.id().equals("restarts"))
+            .findFirst()
+            .orElseThrow();
+    for (ServerProcess server : SERVERS) {
+      List<Snapshot> steps = replay(server, restarts.queries(), minutes);
+
+      assertThat(restarts.rate(steps.get(minutes), "instance").rating())
+          .as("on server %d", SERVERS.indexOf(server))
+          .isEqualTo(expected);
+    }
+  }
+
   @Test
   void httpService_thatWasScrapedWithinAnHour_isNotTakenForOneThatPushes() throws IOException {
     assertThat(httpService(SERVERS.get(0), "scraped/removed").get("up").rating())
@@ -388,11 +437,15 @@ class PackEnginesIT {
     }
   }
 
-  private Map<String, CheckStatus> httpService(ServerProcess server, String job)
-      throws IOException {
+  private Cluster httpService(String job) throws IOException {
     Path file = folder.resolve("shop.yaml");
     Files.writeString(file, "panopticon: 1\ncluster: shop\ninclude: classpath:http-service.yaml\n");
-    Cluster cluster = RuleFiles.load(file, Map.of("http_job", job, "http_instances", 3));
+    return RuleFiles.load(file, Map.of("http_job", job, "http_instances", 3));
+  }
+
+  private Map<String, CheckStatus> httpService(ServerProcess server, String job)
+      throws IOException {
+    Cluster cluster = httpService(job);
     Map<String, CheckStatus> checks = new TreeMap<>();
     cluster.evaluate(fetch(server, cluster.queries())).components().stream()
         .flatMap(component -> component.checks().stream())
@@ -446,11 +499,15 @@ class PackEnginesIT {
   }
 
   private static Snapshot fetch(ServerProcess server, Collection<Query> queries) {
+    return replay(server, queries, 0).get(0);
+  }
+
+  private static List<Snapshot> replay(
+      ServerProcess server, Collection<Query> queries, int minutes) {
     return PrometheusSource.at(server.uri())
         .withDeadline(Duration.ofMinutes(2))
-        .range(NOW, NOW, Duration.ofMinutes(1))
+        .range(NOW.minus(Duration.ofMinutes(minutes)), NOW, Duration.ofMinutes(1))
         .snapshots(queries)
-        .findFirst()
-        .orElseThrow();
+        .toList();
   }
 }
