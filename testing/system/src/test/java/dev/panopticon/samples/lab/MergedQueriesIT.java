@@ -253,10 +253,8 @@ class MergedQueriesIT {
         String zone = job.equals("mail") ? "west" : "east";
         queries.add(Query.of(template.replace("\"JOB\"", Names.quoted(job)).replace("ZONE", zone)));
       }
-      // VictoriaMetrics 1.79 reads another label's value if label_replace writes a missing source.
       boolean isUndefined =
-          server.equals("VictoriaMetrics STABLE")
-              && template.matches(".*\"(\\w+)\", \"x\\$1\", \"\\1\".*");
+          server.equals("VictoriaMetrics STABLE") && isUndefinedInOldVictoriaMetrics(template);
       if (!isUndefined && MergedQuery.of(queries).size() < queries.size()) {
         groups.add(queries);
       }
@@ -265,6 +263,16 @@ class MergedQueriesIT {
     Compared compared = compare(server, groups);
     assertThat(compared.withSamples()).isGreaterThan(count * 2);
     assertThat(compared.joined()).isGreaterThan(count / 2);
+  }
+
+  /**
+   * Version 1.79 reads another label's value if label_replace writes a missing source. Its {@code
+   * or on} also revives a series that a filter has dropped, with the value of a random partner, so
+   * two requests for the same query differ.
+   */
+  private static boolean isUndefinedInOldVictoriaMetrics(String query) {
+    return query.matches(".*\"(\\w+)\", \"x\\$1\", \"\\1\".*")
+        || query.matches(".*\\) >=? .* or (on|ignoring) .*");
   }
 
   @Test
