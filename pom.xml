@@ -47,33 +47,32 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-24T00:00:00Z</project.build.outputTimestamp>
 
     <snakeyaml.version>2.7</snakeyaml.version>
-    <jackson.version>3.1.8</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <jexl.version>3.7.1</jexl.version>
     <jspecify.version>1.0.1</jspecify.version>
     <picocli.version>4.7.7</picocli.version>
     <jmh.version>1.37</jmh.version>
 
-    <junit.version>5.14.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <!-- Exactly this one: later releases add terms of use and print text into the test output. -->
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <archunit.version>1.5.0</archunit.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <archunit.version>1.5.1</archunit.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <jazzer.version>0.30.0</jazzer.version>
 
-    <!-- The last of each that runs on JDK 17. -->
-    <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
-    <checkstyle.version>10.26.1</checkstyle.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <google-java-format.version>1.37.0</google-java-format.version>
+    <checkstyle.version>14.6.0</checkstyle.version>
 
-    <surefire.version>3.5.6</surefire.version>
+    <surefire.version>3.7.0</surefire.version>
 
     <!-- How many tries and rounds the tests make: see TestSize. -->
     <tests.size>QUICK</tests.size>
@@ -250,12 +249,12 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.9.1</version>
           <executions>
             <!-- Earlier releases had the jar with all libraries only under this classifier. -->
             <execution>
@@ -302,7 +301,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <googleJavaFormat>
@@ -336,7 +335,7 @@
         <plugin>
           <groupId>com.github.siom79.japicmp</groupId>
           <artifactId>japicmp-maven-plugin</artifactId>
-          <version>0.27.0</version>
+          <version>1.1.0</version>
           <configuration>
             <skip>true</skip>
             <oldVersion>
@@ -386,7 +385,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-javadoc-plugin</artifactId>
@@ -410,7 +409,7 @@
     <plugins>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.3</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>enforce</id>
@@ -420,10 +419,10 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.8.6,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
                 <requireJavaVersion>
-                  <version>[17,)</version>
+                  <version>[25,)</version>
                 </requireJavaVersion>
                 <dependencyConvergence/>
                 <banDuplicatePomDependencyVersions/>
@@ -435,7 +434,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.15.0</version>
+        <version>3.16.0</version>
         <configuration>
           <showWarnings>true</showWarnings>
           <parameters>true</parameters>
@@ -466,7 +465,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.8.0</version>
+        <version>1.10.2</version>
         <configuration>
           <skip>${maven.deploy.skip}</skip>
           <flattenMode>ossrh</flattenMode>
@@ -565,7 +564,8 @@
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
                     <!-- InvalidBlockTag does not know @hidden. Javadoc checks the tags itself. -->
-                    <arg>-Xplugin:ErrorProne -Xep:InvalidBlockTag:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepExcludedPaths:.*/target/generated-sources/.*</arg>
+                    <!-- InlineFormatString forbids naming a long message. MixedMutabilityReturnType forbids an early "return List.of()". -->
+                    <arg>-Xplugin:ErrorProne -Xep:InvalidBlockTag:OFF -Xep:InlineFormatString:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepExcludedPaths:.*/target/generated-sources/.*</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
@@ -714,31 +714,6 @@
         </plugins>
       </build>
     </profile>
-
-    <!-- mvn -Pcompiled -Djvm=JDK/bin/java test    runs the tests that the last build compiled on another JDK -->
-    <profile>
-      <id>compiled</id>
-      <properties>
-        <tests.excluded/>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <skipMain>true</skipMain>
-              <skip>true</skip>
-            </configuration>
-          </plugin>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <failIfNoTests>true</failIfNoTests>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <!--
       mvn -Pfuzz -pl panopticon-rules -am test                      each fuzz test for a short time
       mvn -Pfuzz -Dfuzz.duration=1h -pl panopticon-rules -am test   for longer
@@ -777,7 +752,7 @@
     </profile>
     <!--
       mvn -Pchecks,system,release -DskipPublishing verify    writes all artifacts to target/staging and tries them
-      mvn -Pchecks,system,release -T1 deploy                 also signs them and uploads them to Maven Central; needs Maven 3.9.2
+      mvn -Pchecks,system,release -T1 deploy                 also signs them and uploads them to Maven Central
     -->
     <profile>
       <id>release</id>

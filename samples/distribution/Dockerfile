@@ -1,7 +1,7 @@
 # The command and the status page. Build it in the root of a checkout:
 #   docker build -t panopticon -f samples/distribution/Dockerfile .
 # For nodes of another architecture, add --platform linux/amd64. No step then needs emulation.
-ARG BUILD_IMAGE=docker.io/library/maven:3-eclipse-temurin-17
+ARG BUILD_IMAGE=docker.io/library/maven:3-eclipse-temurin-25
 ARG RUN_IMAGE=docker.io/library/eclipse-temurin:25-jre
 
 FROM --platform=${BUILDPLATFORM:-linux} ${BUILD_IMAGE} AS build

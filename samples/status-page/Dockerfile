@@ -1,5 +1,5 @@
 # Build the jar first; see docs/operate/status-page-setup.md.
-FROM eclipse-temurin:21-jre
+FROM eclipse-temurin:25-jre
 RUN install -d -o 10001 -g 10001 /var/lib/panopticon
 COPY target/status-page.jar /opt/panopticon/status-page.jar
 USER 10001:10001

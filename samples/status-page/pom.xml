@@ -16,11 +16,11 @@
     <maven.deploy.skip>false</maven.deploy.skip>
     <javalin.version>7.3.0</javalin.version>
     <!-- 2.5.250 and 2.5.252 lose committed rows when the process is killed: see ArchiveTest. -->
-    <h2.version>2.4.240</h2.version>
+    <h2.version>2.6.260</h2.version>
     <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
     <bcrypt.version>0.10.2</bcrypt.version>
     <dagre.version>0.8.4</dagre.version>
-    <playwright.version>1.62.0</playwright.version>
+    <playwright.version>1.66.1</playwright.version>
     <axe.version>4.11.3</axe.version>
     <slf4j.version>2.0.20</slf4j.version>
   </properties>

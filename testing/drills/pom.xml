@@ -47,7 +47,7 @@
     <dependency>
       <groupId>com.rabbitmq</groupId>
       <artifactId>amqp-client</artifactId>
-      <version>5.25.0</version>
+      <version>5.39.0</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>

@@ -139,7 +139,7 @@ public final class CheckStatus {
             byReplica.entrySet(),
             Map.Entry.comparingByValue(
                 Comparator.comparing(CheckStatus::rating)
-                    .thenComparing(status -> -status.votes().map(Votes::healthy).orElse(0))));
+                    .thenComparingInt(status -> -status.votes().map(Votes::healthy).orElse(0))));
     CheckStatus status = worst.getValue();
     ReplicaVoters voters = new ReplicaVoters(byReplica, worst.getKey(), status);
     return new CheckStatus(
@@ -601,6 +601,7 @@ public final class CheckStatus {
    * Returns whether this status was {@linkplain #recorded computed elsewhere}, for example by
    * recording rules. If so, {@link #voters()} is empty.
    */
+  @SuppressWarnings("ReferenceEquality") // an empty list of voters is equal to the marker
   public boolean isRecorded() {
     return voters == NOT_RECORDED;
   }

@@ -63,7 +63,7 @@ final class LabelHint {
   String ofTooMany() {
     return labels().stream()
         .flatMap(label -> groups(label).map(groups -> Map.entry(label, groups)).stream())
-        .min(Comparator.comparing(label -> label.getValue().size()))
+        .min(Comparator.comparingInt(label -> label.getValue().size()))
         .map(
             label ->
                 ": %s is %s; choose one with 'where'"

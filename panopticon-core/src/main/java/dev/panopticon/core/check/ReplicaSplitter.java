@@ -127,7 +127,7 @@ final class ReplicaSplitter {
     own.forEach(target -> servers.put(target, replica));
     List<Labels> largestFirst =
         targets.keySet().stream()
-            .sorted(Comparator.comparing((Labels server) -> targets(server).size()).reversed())
+            .sorted(Comparator.comparingInt((Labels server) -> targets(server).size()).reversed())
             .toList();
     takeOver(servers, largestFirst, other -> other.containsAll(servers.keySet()));
     takeOver(servers, largestFirst, other -> Collections.disjoint(other, servers.keySet()));

@@ -355,7 +355,7 @@ public final class RequestCheck {
   }
 
   private CounterQueries queries(String counted) {
-    Alternative unused = last();
+    var _ = last();
     List<String> labels =
         voters.by().stream().map(by -> by.equals(HostLabel.HOST) ? hostLabel : by).toList();
     List<Counter> counters = new ArrayList<>();

@@ -26,8 +26,6 @@ import java.util.Set;
 public final class Row {
   private static final Labels[] NO_SERIES = {};
 
-  /** Shared by the rows that have no labels. */
-
   /**
    * The largest number that is accepted as a Unix time in seconds, which is in the year 11476. Any
    * time since 1979 is greater than this when given in milliseconds.

@@ -306,7 +306,7 @@ final class VoterEvaluator {
       if (idle == null) {
         return false;
       }
-      boolean unused = measure();
+      var _ = measure();
       return valid() != Truth.FAILS && idle.of(row) == Truth.HOLDS;
     }
 

@@ -40,9 +40,9 @@ enum BlameRule {
       return all.repeatedBy(fault).stream();
     }
 
-    /** These are two views of one fault, and not a cause and its effect. */
     @Override
     Set<Veto> waived() {
+      // These are two views of one fault, and not a cause and its effect.
       return EnumSet.allOf(Veto.class);
     }
   },
@@ -62,9 +62,9 @@ enum BlameRule {
       return all.ofWorkloadList();
     }
 
-    /** These are views of one fault. */
     @Override
     Set<Veto> waived() {
+      // These are views of one fault.
       return EnumSet.allOf(Veto.class);
     }
   },
@@ -154,9 +154,9 @@ enum BlameRule {
           all.ofDnsThatExporterLacks(fault));
     }
 
-    /** A service can go on working until its last thread is taken. */
     @Override
     Set<Veto> waived() {
+      // A service can go on working until its last thread is taken.
       return EnumSet.of(Veto.HARMLESS);
     }
   },
@@ -180,9 +180,9 @@ enum BlameRule {
           : Stream.empty();
     }
 
-    /** Both checks count the same failures, whenever each crosses its threshold. */
     @Override
     Set<Veto> waived() {
+      // Both checks count the same failures, whenever each crosses its threshold.
       return EnumSet.of(Veto.TIME);
     }
   },
@@ -221,9 +221,9 @@ enum BlameRule {
           .filter(one -> one.isCritical() && (fault.isCritical() || one.isAllDown()));
     }
 
-    /** A caller that sends nothing takes the traffic away, whatever state the service is in. */
     @Override
     Set<Veto> waived() {
+      // A caller that sends nothing takes the traffic away, whatever state the service is in.
       return EnumSet.of(Veto.EFFECT, Veto.MUTUAL, Veto.OWN_CHANGE, Veto.DOWN);
     }
   },
@@ -266,9 +266,9 @@ enum BlameRule {
       return all.changes().ofOnlyChangedService(fault).filter(one -> one.isAsBadAs(fault));
     }
 
-    /** The change shows which of the two came first. */
     @Override
     Set<Veto> waived() {
+      // The change shows which of the two came first.
       return EnumSet.of(Veto.MUTUAL);
     }
   },
@@ -292,9 +292,9 @@ enum BlameRule {
       return all.endedCausesOf(fault, cause -> !all.backends().isOffTheWay(cause, fault));
     }
 
-    /** They were applied while the cause lasted. Only the failing backends can have changed. */
     @Override
     Set<Veto> waived() {
+      // They were applied while the cause lasted. Only the failing backends can have changed.
       return EnumSet.allOf(Veto.class);
     }
   },
@@ -319,9 +319,9 @@ enum BlameRule {
       return all.slowServices().awaitedBy(fault);
     }
 
-    /** The latencies show which of the two waits for the other, and since when. */
     @Override
     Set<Veto> waived() {
+      // The latencies show which of the two waits for the other, and since when.
       return EnumSet.of(Veto.MUTUAL, Veto.TIME);
     }
   },
@@ -359,9 +359,9 @@ enum BlameRule {
       return all.related().ofKnownDependencies(fault);
     }
 
-    /** No measured fault has been found. */
     @Override
     Set<Veto> waived() {
+      // No measured fault has been found.
       return EnumSet.of(Veto.UNSEEN);
     }
   },
@@ -379,9 +379,9 @@ enum BlameRule {
       return all.related().ofPossibleDependencies(fault);
     }
 
-    /** No measured fault has been found. */
     @Override
     Set<Veto> waived() {
+      // No measured fault has been found.
       return EnumSet.of(Veto.UNSEEN);
     }
   };

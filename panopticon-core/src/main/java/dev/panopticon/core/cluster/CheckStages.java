@@ -135,7 +135,7 @@ final class CheckStages {
    */
   private void rethrowWithCheckName(Component component, Check check) {
     try {
-      List<CheckStatus> unused = rate(List.of(check));
+      var _ = rate(List.of(check));
     } catch (RuntimeException thrown) {
       throw new IllegalStateException(
           "the check '%s/%s' cannot be rated, a condition throws %s"

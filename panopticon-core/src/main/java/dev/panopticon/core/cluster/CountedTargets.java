@@ -69,7 +69,7 @@ record CountedTargets(Set<Query> queries, Map<Query, Query> ofAllRoles, String h
 
   static boolean isPlain(String query) {
     try {
-      Selector unused = Selector.parse(query);
+      var _ = Selector.parse(query);
       return true;
     } catch (IllegalArgumentException computed) {
       return false;

@@ -51,8 +51,8 @@ final class RootCauseFinder {
             .thenComparing(RootCause::rating, Comparator.reverseOrder())
             .thenComparing(cause -> ages.getOrDefault(cause.id(), 0))
             .thenComparing(cause -> diagnosis.hasEnded(cause.id()))
-            .thenComparing(cause -> -harm(cause))
-            .thenComparing(cause -> -cause.takesDown().size()));
+            .thenComparingInt(cause -> -harm(cause))
+            .thenComparingInt(cause -> -cause.takesDown().size()));
     source(evaluator.isProved(), causes);
     return causes;
   }

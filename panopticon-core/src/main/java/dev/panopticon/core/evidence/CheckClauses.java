@@ -134,7 +134,7 @@ public final class CheckClauses {
         failing.stream()
             .sorted(
                 Comparator.comparing(VoterStatus::rating)
-                    .thenComparing(site -> site.value().orElseThrow())
+                    .thenComparingDouble(site -> site.value().orElseThrow())
                     .reversed())
             .toList();
     List<String> names = names(sites);

@@ -270,7 +270,7 @@ public final class BlamePaths {
     private static final Comparator<Way> WORSE_THEN_NEARER =
         Comparator.comparing(Way::passedOn)
             .thenComparing(way -> way.next().rating())
-            .thenComparing(way -> -way.steps());
+            .thenComparingInt(way -> -way.steps());
 
     PathFinder(ClusterStatus status) {
       this.status = status;

@@ -36,7 +36,6 @@ public final class DownInstances {
         .toList();
   }
 
-  /** The targets of a probe are services, of which one does not stand in for another. */
   /** Returns the checks of a component, in which the containers of lost nodes count as stopped. */
   public static List<CheckStatus> withLostContainers(
       List<CheckStatus> checks, Supplier<Nodes> nodes) {
@@ -49,6 +48,7 @@ public final class DownInstances {
         .toList();
   }
 
+  /** The targets of a probe are services, of which one does not stand in for another. */
   private static boolean isUnknownForSilence(CheckStatus check) {
     return !Signs.isProbe(check.check())
         && check.rating() == Rating.UNKNOWN

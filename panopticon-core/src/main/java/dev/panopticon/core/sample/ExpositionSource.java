@@ -59,7 +59,7 @@ final class ExpositionSource implements SampleSource {
     try {
       samples = scrape(now);
     } catch (RuntimeException unreadable) {
-      var unused = finish(poll, List.of(target.up(0).at(now)), /* isScraped= */ false);
+      var _ = finish(poll, List.of(target.up(0).at(now)), /* isScraped= */ false);
       Answer failed =
           Answer.failed("the metrics of %s cannot be read: %s".formatted(target.job(), unreadable));
       return snapshot(now, queries, query -> failed);

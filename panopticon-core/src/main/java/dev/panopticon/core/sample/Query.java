@@ -31,7 +31,7 @@ public record Query(String text, boolean isTimed) {
 
   private static void requirePlain(String text) {
     try {
-      Selector unused = Selector.parse(text);
+      var _ = Selector.parse(text);
     } catch (IllegalArgumentException computed) {
       throw new IllegalArgumentException(
           "only samples of a plain selector have an age: " + computed.getMessage(), computed);

@@ -93,7 +93,7 @@ final class ClusterBatch {
   private void scheduleAfter(long beganNanos) {
     Runnable regular =
         () -> {
-          CompletableFuture<?> unused = enqueue(/* isRegular= */ true);
+          var _ = enqueue(/* isRegular= */ true);
         };
     nextRound = threads.schedule(regular, slot.after(beganNanos) - nanos.getAsLong());
   }
@@ -101,7 +101,7 @@ final class ClusterBatch {
   /** Runs a round after the one in progress, because rounds must not overlap. */
   private synchronized CompletableFuture<?> enqueue(boolean isRegular) {
     CompletableFuture<Object> over = new CompletableFuture<>();
-    CompletableFuture<?> unused = lastRound.thenRun(() -> worker.run(() -> begin(isRegular, over)));
+    var _ = lastRound.thenRun(() -> worker.run(() -> begin(isRegular, over)));
     lastRound = over;
     return over;
   }

@@ -51,7 +51,7 @@ final class FirstRounds {
       ClusterBatch batch = batches.next();
       batches.remove();
       inProgress++;
-      Future<?> unused = threads.schedule(() -> start(batch), 0);
+      var _ = threads.schedule(() -> start(batch), 0);
     }
   }
 

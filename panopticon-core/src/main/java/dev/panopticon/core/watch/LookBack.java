@@ -160,13 +160,13 @@ public final class LookBack {
       if (snapshot.isEmpty()) {
         gap.add(snapshot);
       } else {
-        Optional<Round> unused = track(tracker, gap, snapshot);
+        var _ = track(tracker, gap, snapshot);
       }
     }
     if (present.isEmpty()) { // the series are still gone, which is the fault
       gap.forEach(
           snapshot -> {
-            Optional<Round> unused = tracker.track(failing, snapshot);
+            var _ = tracker.track(failing, snapshot);
           });
       gap.clear();
     }

@@ -75,7 +75,7 @@ final class PastClusters {
       return rules.discovery().get().queries();
     }
     Set<Query> all = new LinkedHashSet<>();
-    Cluster unused =
+    var _ =
         rules.discover(
             asked -> {
               all.addAll(asked);

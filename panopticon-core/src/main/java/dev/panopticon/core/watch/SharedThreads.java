@@ -127,7 +127,7 @@ final class SharedThreads {
     }
     if (!isCheckScheduled) {
       isCheckScheduled = true;
-      Future<?> unused = schedule(this::check, CHECK_INTERVAL.toNanos());
+      var _ = schedule(this::check, CHECK_INTERVAL.toNanos());
     }
   }
 

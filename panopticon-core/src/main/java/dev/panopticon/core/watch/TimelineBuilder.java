@@ -133,7 +133,7 @@ final class TimelineBuilder {
         .forEach(
             (subject, tracked) ->
                 builders
-                    .computeIfAbsent(subject, unused -> new CourseBuilder())
+                    .computeIfAbsent(subject, _ -> new CourseBuilder())
                     .add(tracked.standing().rating(), at));
     builders.forEach(
         (subject, builder) -> {

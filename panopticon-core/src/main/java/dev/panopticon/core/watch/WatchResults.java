@@ -52,7 +52,7 @@ final class WatchResults {
   }
 
   void awaitFirst(Duration timeout) throws InterruptedException {
-    boolean unused = first.await(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
+    var _ = first.await(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
   }
 
   /** Wakes the threads that wait for the first round, because there will be none. */

@@ -53,11 +53,11 @@ public final class Access {
   /** These are only guessed to be secret, so a label may repeat them. */
   private final SecretRedactor secretParameters;
 
-  private Access(Builder builder, LongSupplier nanoTime) {
+  private Access(Builder builder) {
     TlsFiles files = new TlsFiles(List.copyOf(builder.authorities), builder.client);
     connections =
         new Connections(
-            new Connections.Settings(files, builder.isTls13Only, builder.proxy), nanoTime);
+            new Connections.Settings(files, builder.isTls13Only, builder.proxy));
     credentials = builder.credentials;
     headers = List.copyOf(builder.headers);
     parameters = String.join("&", builder.parameters);
@@ -136,8 +136,7 @@ public final class Access {
    * Returns the HTTP client to use. Call it at the start of each fetch, because it reads the
    * certificate files.
    *
-   * <p>The same client is returned as long as the files are unchanged. Before JDK 20, the client is
-   * also replaced if this method has not been called for 30 seconds. A new client has no
+   * <p>The same client is returned as long as the files are unchanged. A new client has no
    * connections. The JDK closes the previous one when it is garbage collected.
    *
    * @throws AccessException if a file is missing or invalid
@@ -459,12 +458,7 @@ public final class Access {
 
     /** Returns an {@link Access} with these settings. */
     public Access build() {
-      return build(System::nanoTime);
-    }
-
-    /** Builds it with the given monotonic clock, for tests. */
-    Access build(LongSupplier nanoTime) {
-      return new Access(this, nanoTime);
+      return new Access(this);
     }
   }
 }

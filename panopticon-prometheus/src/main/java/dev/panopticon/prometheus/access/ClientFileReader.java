@@ -119,7 +119,7 @@ final class ClientFileReader {
     List<String> labels = new ArrayList<>();
     for (Text text : root.texts(REPLICA_LABELS)) {
       try {
-        ReplicaLabels unused = ReplicaLabels.known().with(List.of(text.text()));
+        var _ = ReplicaLabels.known().with(List.of(text.text()));
         labels.add(text.text());
       } catch (IllegalArgumentException bad) {
         mistakes.add(text.place(), REPLICA_LABELS + ": " + bad.getMessage());

@@ -25,23 +25,12 @@ import org.jspecify.annotations.Nullable;
 final class Connections {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
-  /**
-   * Firewalls silently drop idle connections, and a request on such a connection is never answered.
-   * The JDK closes idle connections after the same time from version 20 on, and after 20 minutes in
-   * earlier versions.
-   */
-  static final Duration MAX_IDLE = Duration.ofSeconds(30);
-
-  private static final boolean CLOSES_IDLE = Runtime.version().feature() >= 20;
-
   private final Settings settings;
-  private final LongSupplier nanoTime;
 
   /** Weak, because an owner need not be closed. */
   private final Set<Object> owners = Collections.newSetFromMap(new WeakHashMap<>());
 
   private @Nullable ClosableClients clients;
-  private long lastUsedNanos;
   private volatile @Nullable Opened opened;
 
   /** Everything that decides whether a connection can be used for a request. */
@@ -53,24 +42,20 @@ final class Connections {
 
   private record Opened(TlsFiles.Content content, HttpClient client, ClientIdentity identity) {}
 
-  Connections(Settings settings, LongSupplier nanoTime) {
+  Connections(Settings settings) {
     this.settings = settings;
-    this.nanoTime = nanoTime;
   }
 
   Settings settings() {
     return settings;
   }
 
-  /** Returns the client, which is replaced if the files have changed or it has been idle. */
+  /** Returns the client, which is replaced if the files have changed. */
   synchronized HttpClient client(Object owner) throws AccessException {
     TlsFiles.Content content = settings.files().read();
     owners.add(owner);
-    long now = nanoTime.getAsLong();
-    boolean isIdle = !CLOSES_IDLE && now - lastUsedNanos >= MAX_IDLE.toNanos();
-    lastUsedNanos = now;
     Opened before = opened;
-    if (before != null && !isIdle && before.content().equals(content)) {
+    if (before != null && before.content().equals(content)) {
       return before.client();
     }
     opened = null;

@@ -58,7 +58,7 @@ final class ScrapeBatch implements AutoCloseable {
                 CompletableFuture.supplyAsync(() -> scrape(target, scraper), workers)
                     .exceptionally(error -> scraper.broken(target, error))));
     workers.shutdown();
-    boolean unused = workers.awaitTermination(left().toNanos(), TimeUnit.NANOSECONDS);
+    var _ = workers.awaitTermination(left().toNanos(), TimeUnit.NANOSECONDS);
     List<Scraper.Result> scrapes = new ArrayList<>();
     scrapers.forEach(
         (target, scraper) -> {

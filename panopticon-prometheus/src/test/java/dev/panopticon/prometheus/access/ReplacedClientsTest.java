@@ -19,7 +19,9 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -30,9 +32,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A watch whose rounds are so far apart that each opens new connections.
+ * A watch whose CA file changes before each fetch, so that each gets a new client.
  *
  * <p>For a longer one, run it with {@code -Dwatch.rounds=1000}, which takes a minute.
  */
@@ -42,12 +45,14 @@ class ReplacedClientsTest {
   private static final int MANY_ROUNDS = Integer.getInteger("watch.rounds", TestSize.of(200));
   private static final Query UP = Query.of("up");
 
-  private final AtomicLong nanos = new AtomicLong();
-  private final Access access = Access.builder().build(nanos::get);
+  private Path authority;
+  private Access access;
   private ServerSocket server;
 
   @BeforeEach
-  void serve() throws IOException {
+  void serve(@TempDir Path folder) throws Exception {
+    authority = TestAuthority.named("Mine").write(folder);
+    access = Access.builder().trust(authority).build();
     server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     start(this::accept);
   }
@@ -81,11 +86,13 @@ class ReplacedClientsTest {
     assertThat(many.isAtMost(few)).as("at first %s, then %s", few, many).isTrue();
   }
 
-  private void fetch(List<SampleSource> sources, int rounds) {
+  private void fetch(List<SampleSource> sources, int rounds) throws Exception {
     for (int round = 0; round < rounds; round++) {
       for (SampleSource source : sources) {
-        nanos.addAndGet(Connections.MAX_IDLE.toNanos());
+        HttpClient before = access.client();
+        Files.writeString(authority, "\n", StandardOpenOption.APPEND);
         assertThat(source.fetch(List.of(UP)).answer(UP)).isInstanceOf(Answer.Samples.class);
+        assertThat(access.client()).isNotSameAs(before);
       }
     }
   }

@@ -168,7 +168,7 @@ final class AlertFinder {
         if (isOfGrafana(rule)) {
           problems.add(Code.SHAPE, owner.keyPlace(GROUPS), GRAFANA);
         } else if (rule.has(ALERT)) {
-          String unused = new MappingReader(rule, problems).text(ALERT); // reports a list or a map
+          var _ = new MappingReader(rule, problems).text(ALERT); // reports a list or a map
         } else if (rule.get(RECORD).isEmpty()) {
           problems.add(Code.MISSING_KEY, rule.place(), "a rule needs 'alert' or 'record'");
         }

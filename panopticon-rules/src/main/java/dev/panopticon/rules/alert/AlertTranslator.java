@@ -330,6 +330,7 @@ record AlertTranslator(AlertVoters voters) {
   }
 
   /** Translates {@code V < 20 and F}: the value of its samples is that of the first operand. */
+  @SuppressWarnings("ReferenceEquality") // whether the loop has left the root
   private Measure filtered(QueryText alert) {
     PromqlExpression first = alert.root();
     while (first instanceof Binary binary && QueryText.isOfSets(binary)) {

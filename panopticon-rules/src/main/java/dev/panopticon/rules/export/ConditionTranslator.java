@@ -257,6 +257,7 @@ record ConditionTranslator(NumberTranslator numbers, boolean isForUsableRows) {
   }
 
   /** Returns whether it is certain that a number is not NaN in any row that counts. */
+  @SuppressWarnings("ReferenceEquality") // a shortcut: a shared operand is visited once
   boolean isComputable(Numeric numeric) {
     if (numeric instanceof Numeric.Computed computed) {
       Numeric left = computed.left();

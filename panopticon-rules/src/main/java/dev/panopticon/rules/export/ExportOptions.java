@@ -160,7 +160,7 @@ public final class ExportOptions {
         "a matcher must be like cluster=\"eu-1\", with the quotes, was '%s'".formatted(matchers);
     List<Matcher> parsed;
     try {
-      Selector unused = Selector.parse(query); // checks the regular expressions, too
+      var _ = Selector.parse(query); // checks the regular expressions, too
       parsed = ParsedQuery.parse(query).selectors().get(0).matchers();
     } catch (IllegalArgumentException | PromqlException unreadable) {
       throw new IllegalArgumentException(wrong, unreadable);

@@ -34,6 +34,7 @@ record NumberTranslator(Rows rows, Question question) {
   }
 
   /** Returns the places of the queried numbers that a number is computed from. */
+  @SuppressWarnings("ReferenceEquality") // a shortcut: a shared operand is visited once
   Set<Integer> places(Numeric numeric) {
     Set<Integer> places = new TreeSet<>();
     Numeric resolved = resolved(numeric);

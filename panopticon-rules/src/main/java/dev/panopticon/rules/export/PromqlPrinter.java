@@ -41,7 +41,7 @@ final class PromqlPrinter {
 
   /** Refuses an expression that is too long, before anything takes the time to compare it. */
   static void requireNotEndless(Promql expression) {
-    String unused = oneLine(expression);
+    var _ = oneLine(expression);
   }
 
   /** Returns the length on one line, or a little more than the maximum if it is too long. */

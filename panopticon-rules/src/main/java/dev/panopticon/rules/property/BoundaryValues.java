@@ -85,14 +85,14 @@ final class BoundaryValues {
                 ofVote.sort(
                     Comparator.comparing(VoterValues::isOdd)
                         .thenComparing(values.idle::contains)
-                        .thenComparing(VoterValues::largest)));
+                        .thenComparingDouble(VoterValues::largest)));
     List<VoterValues> healthy = values.byVote.getOrDefault(Vote.HEALTHY, List.of());
     return new Found(values.byVote, healthy.stream().filter(values.idle::contains).toList());
   }
 
   private Stream<Double> numbers() {
     List<Double> constants =
-        thresholds.constants().stream().sorted(Comparator.comparing(Math::abs)).toList();
+        thresholds.constants().stream().sorted(Comparator.comparingDouble(Math::abs)).toList();
     return Stream.of(
             SIMPLE,
             constants,

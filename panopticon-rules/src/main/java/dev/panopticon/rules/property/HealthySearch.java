@@ -37,9 +37,9 @@ final class HealthySearch {
   private SimulatedSeries find() {
     List<SimulatedCheck> checks = new ArrayList<>(cluster.checks());
     checks.sort(
-        Comparator.comparing((SimulatedCheck check) -> -check.samples().expectedVoters().size())
-            .thenComparing(check -> -check.samples().selectedLabels())
-            .thenComparing(check -> check.queries().size()));
+        Comparator.comparingInt((SimulatedCheck check) -> -check.samples().expectedVoters().size())
+            .thenComparingInt(check -> -check.samples().selectedLabels())
+            .thenComparingInt(check -> check.queries().size()));
     checks.forEach(this::begin);
     boolean isBetter = true;
     for (int round = 0; isBetter && round < MAX_ROUNDS; round++) {

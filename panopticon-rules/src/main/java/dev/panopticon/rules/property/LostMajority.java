@@ -139,7 +139,7 @@ final class LostMajority {
                 .toList());
       }
     }
-    sets.sort(Comparator.comparing(List::size));
+    sets.sort(Comparator.comparingInt(List::size));
     return sets;
   }
 }

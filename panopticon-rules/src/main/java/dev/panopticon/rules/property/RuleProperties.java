@@ -167,7 +167,7 @@ public final class RuleProperties {
 
   private void check(Snapshot snapshot, List<RuleProperty> properties, Random random) {
     Situation situation = Situation.of(checks, evaluation, snapshot);
-    String unused = situation.status().explain();
+    var _ = situation.status().explain();
     for (RuleProperty property : properties) {
       List<Supplier<Optional<String>>> trials = new ArrayList<>(property.trials().apply(situation));
       Collections.shuffle(trials, random);
@@ -182,7 +182,7 @@ public final class RuleProperties {
 
   private Optional<String> evaluationFailure(Snapshot snapshot) {
     try {
-      String unused = evaluation.explanation(snapshot);
+      var _ = evaluation.explanation(snapshot);
       return Optional.empty();
     } catch (EvaluationFailure thrown) {
       return Optional.ofNullable(thrown.getMessage());

@@ -93,7 +93,7 @@ final class RuleMutator {
     }
     Cluster cluster = original.cluster();
     try {
-      Cluster unused =
+      var _ =
           Cluster.of(
               cluster.id(),
               cluster.components().stream()

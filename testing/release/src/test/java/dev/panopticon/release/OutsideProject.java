@@ -26,7 +26,7 @@ record OutsideProject(Path folder) {
         <groupId>org.example</groupId>
         <artifactId>shop</artifactId>
         <version>1</version>
-        <properties><maven.compiler.release>17</maven.compiler.release></properties>
+        <properties><maven.compiler.release>25</maven.compiler.release></properties>
         %1$s
         <repositories>
           <repository><id>staging</id><url>%2$s</url></repository>

@@ -32,17 +32,6 @@ public final class Programs {
             () -> skipOrFail(name + " is not installed (conda-forge: " + condaPackage + ")"));
   }
 
-  /** Returns the folder of a JDK of version 21 or newer. */
-  public static Path requireNewerJdk() {
-    String home =
-        Runtime.version().feature() >= 21
-            ? System.getProperty("java.home")
-            : System.getenv().getOrDefault("NEWER_JDK", "");
-    return home.isEmpty()
-        ? skipOrFail("NEWER_JDK does not name the folder of JDK 21 or newer")
-        : Path.of(home);
-  }
-
   private static Optional<Path> onPath(String name) {
     return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
         .filter(folder -> !folder.isEmpty())

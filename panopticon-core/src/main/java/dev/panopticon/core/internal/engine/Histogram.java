@@ -35,7 +35,7 @@ final class Histogram {
       if (bound != null) {
         // One bound can have several spellings, such as 1 and 1.0. Adding 0 turns -0 into 0.
         histograms
-            .computeIfAbsent(bucket.labels().with(BOUND, ""), unused -> new TreeMap<>())
+            .computeIfAbsent(bucket.labels().with(BOUND, ""), _ -> new TreeMap<>())
             .merge(bound + 0.0, bucket.value(), Double::sum);
       }
     }

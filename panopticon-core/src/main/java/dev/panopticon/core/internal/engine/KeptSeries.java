@@ -63,7 +63,7 @@ final class KeptSeries {
       Entry entry = entries.get(sample.labels());
       if (entry != null) {
         if (entry.lastScraped != log.last()) {
-          boolean unused = absent.remove(sample.labels(), sample.value());
+          var _ = absent.remove(sample.labels(), sample.value());
         }
         if (sample.value() < entry.lastValue) {
           fallen.add(sample.labels());

@@ -67,7 +67,7 @@ public final class SeriesStore {
     if (series == null) {
       series = new Series(labels);
       all.put(labels, series);
-      byMetric.computeIfAbsent(labels.metric(), unused -> new ArrayList<>()).add(series);
+      byMetric.computeIfAbsent(labels.metric(), _ -> new ArrayList<>()).add(series);
       selections.clear();
     }
     return series;

@@ -71,7 +71,7 @@ final class Vectors {
   static Map<LabelSet, List<Element>> group(List<Element> elements, UnaryOperator<LabelSet> key) {
     Map<LabelSet, List<Element>> groups = new LinkedHashMap<>();
     for (Element element : elements) {
-      groups.computeIfAbsent(key.apply(element.labels()), unused -> new ArrayList<>()).add(element);
+      groups.computeIfAbsent(key.apply(element.labels()), _ -> new ArrayList<>()).add(element);
     }
     return groups;
   }

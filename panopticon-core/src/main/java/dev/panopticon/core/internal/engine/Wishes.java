@@ -18,7 +18,7 @@ final class Wishes {
     List<Read> reads = queries.stream().flatMap(query -> query.reads().stream()).toList();
     for (Read read : reads) {
       byMetric
-          .computeIfAbsent(read.filter().metric(), unused -> new HashMap<>())
+          .computeIfAbsent(read.filter().metric(), _ -> new HashMap<>())
           .merge(read.filter(), read.retention(), Math::max);
     }
     longest = reads.stream().mapToLong(Read::retention).max().orElse(0);

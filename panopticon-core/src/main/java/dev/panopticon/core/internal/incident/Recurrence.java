@@ -73,7 +73,7 @@ public final class Recurrence {
     return failures.stream()
         .filter(Failure::lasts)
         .filter(one -> !one.history().pages().isEmpty())
-        .max(Comparator.comparing(one -> one.history().pages().size()))
+        .max(Comparator.comparingInt(one -> one.history().pages().size()))
         .map(Recurrence::sentence)
         .orElse("");
   }

@@ -78,18 +78,18 @@ public sealed interface PromqlExpression extends Span {
     Deque<PromqlExpression> open = new ArrayDeque<>(List.of(this));
     while (!open.isEmpty()) {
       PromqlExpression next = open.pop();
-      if (next instanceof Selector) {
+      switch (next) {
+case Selector _ -> {
         return false;
-      } else if (next instanceof Call call
-          && (call.isAggregation() || call.name().equals("scalar"))) {
+      }
+case Call call when call.isAggregation() || call.name().equals("scalar") -> {
         if (call.grouping().isPresent()) {
           return false;
         }
-      } else if (next instanceof Binary set && Precedence.of(set.operator()) == Precedence.AND) {
-        open.push(set.left());
-      } else {
-        next.operands().forEach(open::push);
       }
+case Binary set when Precedence.of(set.operator()) == Precedence.AND -> open.push(set.left());
+default -> next.operands().forEach(open::push);
+}
     }
     return true;
   }

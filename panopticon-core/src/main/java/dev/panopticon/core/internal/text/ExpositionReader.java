@@ -313,7 +313,7 @@ public final class ExpositionReader {
   private void readExemplar() {
     lexer.skipPast('{');
     readLabels(new ArrayList<>(), false);
-    double unused = number("a value of the exemplar");
+    var _ = number("a value of the exemplar");
     lexer.skipBlanks();
     if (!lexer.isAtLineEnd()) {
       long unusedTime = seconds();

@@ -77,7 +77,7 @@ public final class LabelPattern {
     try {
       Pattern pattern = Pattern.compile("(?:" + translator.translate() + ")\\uffff");
       LabelPattern parsed = new LabelPattern(text, pattern, translator.namedGroups());
-      boolean unused = parsed.matches("");
+      var _ = parsed.matches("");
       return parsed;
     } catch (StackOverflowError | CostlyException tooLarge) {
       throw new IllegalArgumentException("is too large", tooLarge);

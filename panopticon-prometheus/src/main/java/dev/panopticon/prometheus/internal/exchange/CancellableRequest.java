@@ -46,7 +46,7 @@ public final class CancellableRequest implements AutoCloseable {
 
   /** Gives up after this time, body included. */
   public void limit(Duration limit) {
-    var unused =
+    var _ =
         end.completeOnTimeout(null, limit.toNanos(), TimeUnit.NANOSECONDS).thenRun(this::giveUp);
   }
 
@@ -99,7 +99,7 @@ public final class CancellableRequest implements AutoCloseable {
   private synchronized void end() {
     sender = Optional.empty();
     if (isGivenUp) {
-      boolean unused = Thread.interrupted();
+      var _ = Thread.interrupted();
     }
   }
 

@@ -251,7 +251,7 @@ final class RequestQueue {
           return null;
         }
         release();
-        boolean unused = Thread.interrupted(); // not meant for the next task
+        var _ = Thread.interrupted(); // not meant for the next task
         Batch next = next();
         if (next != null) {
           take(next);

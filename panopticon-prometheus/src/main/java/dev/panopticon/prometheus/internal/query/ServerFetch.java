@@ -112,7 +112,7 @@ final class ServerFetch {
   String awaitBackground(CompletableFuture<?> done, boolean isBrief) {
     long nanos = shortened().left();
     try {
-      boolean unused = await(done, isBrief ? Math.min(nanos, timeout.toNanos() / 10) : nanos);
+      var _ = await(done, isBrief ? Math.min(nanos, timeout.toNanos() / 10) : nanos);
       return isBrief ? messages.stillReading() : messages.deadline(timeout);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -196,7 +196,7 @@ final class ServerFetch {
         answers.ask(toSend.joined(), toSend.others());
       }
       if (!await(answers.done(), Math.min(HEAD_START.toNanos(), left())) && left() > 0) {
-        boolean unused = await(answers, batch, left());
+        var _ = await(answers, batch, left());
       }
       return options.tenant().isClosed() ? messages.interrupted() : messages.deadline(timeout);
     } catch (InterruptedException e) {

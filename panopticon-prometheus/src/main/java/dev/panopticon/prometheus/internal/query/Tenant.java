@@ -114,7 +114,7 @@ public final class Tenant {
   void wakeOnClose(CompletableFuture<?> wait) {
     Runnable wake = () -> wait.complete(null);
     waits.add(wake);
-    var unused = wait.whenComplete((result, failure) -> waits.remove(wake));
+    var _ = wait.whenComplete((result, failure) -> waits.remove(wake));
     if (isClosed()) {
       wait.complete(null);
     }

@@ -69,9 +69,9 @@ public final class CounterFinder {
             Comparator.comparing(ServiceCounter::fit)
                 .thenComparing(one -> ranks.getOrDefault(one.metric().name(), 0))
                 .thenComparing(one -> one.route().isEmpty())
-                .thenComparing(one -> -one.count())
+                .thenComparingDouble(one -> -one.count())
                 .thenComparing(one -> one.durations().isEmpty())
-                .thenComparing(one -> one.metric().name().length())
+                .thenComparingInt(one -> one.metric().name().length())
                 .thenComparing(one -> one.metric().name()))
         .toList();
   }

@@ -112,7 +112,7 @@ public final class Shapes {
 
   private Pattern compile(String name, Supplier<String> pattern) {
     return patterns.computeIfAbsent(
-        name, unused -> Pattern.compile(pattern.get(), Pattern.CASE_INSENSITIVE));
+        name, _ -> Pattern.compile(pattern.get(), Pattern.CASE_INSENSITIVE));
   }
 
   /** Returns the names under a key. */
@@ -124,7 +124,7 @@ public final class Shapes {
   public List<Shapes> entries(String key) {
     return entries.computeIfAbsent(
         key,
-        unused ->
+        _ ->
             keys.get(key).stream()
                 .flatMap(node -> node.items().stream())
                 .map(item -> new Shapes((Mapping) item, words))
@@ -133,7 +133,7 @@ public final class Shapes {
 
   /** Returns the patterns under a key. */
   Shapes section(String key) {
-    return sections.computeIfAbsent(key, unused -> new Shapes(keys.section(key), words));
+    return sections.computeIfAbsent(key, _ -> new Shapes(keys.section(key), words));
   }
 
   List<String> keys() {

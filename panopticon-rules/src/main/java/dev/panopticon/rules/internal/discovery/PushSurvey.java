@@ -110,7 +110,7 @@ final class PushSurvey {
             answers.stream().flatMap(one -> Answers.samples(one).stream()).map(Target::of))
         .filter(one -> !scraped.contains(one.job().label()))
         .filter(one -> SIGNS.contains(one.job().presence()) || !exporters.contains(one.instance()))
-        .sorted(Comparator.comparing(one -> SIGNS.indexOf(one.job().presence())))
+        .sorted(Comparator.comparingInt(one -> SIGNS.indexOf(one.job().presence())))
         .forEachOrdered(one -> recent.put(one.job().label(), one));
     jobs.putAll(recent);
     jobs.values().removeIf(one -> !one.job().pushes()); // it is no longer scraped

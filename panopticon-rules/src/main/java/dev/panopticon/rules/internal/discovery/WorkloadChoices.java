@@ -101,7 +101,7 @@ final class WorkloadChoices {
                       one -> options.add(new Option(scrape, one, fitting.isEmpty(), counters)));
             });
     options.sort(
-        Comparator.comparing((Option one) -> one.template.suitsSidecars() ? 0 : -one.counters)
+        Comparator.comparingLong((Option one) -> one.template.suitsSidecars() ? 0 : -one.counters)
             .thenComparing(Option::isBasic)
             .thenComparing(one -> one.template.suitsSidecars())
             .thenComparing(one -> one.template.isPlain())

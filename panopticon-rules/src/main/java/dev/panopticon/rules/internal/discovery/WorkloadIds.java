@@ -36,7 +36,7 @@ final class WorkloadIds {
         Comparator.comparing((FoundWorkload one) -> tests.contain(one.name().namespace()))
             .thenComparing(one -> !one.isCounted())
             .thenComparing(one -> !one.isListed())
-            .thenComparing(FoundWorkload::created)
+            .thenComparingDouble(FoundWorkload::created)
             .thenComparing(one -> !one.name().id().equals(previous.get(one.name())));
     Map<WorkloadName, String> ids = new HashMap<>();
     all.stream()

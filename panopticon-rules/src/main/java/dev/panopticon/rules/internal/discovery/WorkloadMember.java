@@ -122,7 +122,7 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
     WorkloadName name = choice.name();
     String system = workloads.template(choice.template()).loaded().component().about().title();
     List<String> all = new ArrayList<>();
-    WorkloadMember unused =
+    var _ =
         with(
             one -> {
               all.add(one);

@@ -54,7 +54,7 @@ public final class ExpressionCompiler {
 
   /** Reports the syntax errors of an expression, without checking its names or types. */
   public void syntax(Scalar text) {
-    Optional<SyntaxTree> unused = tree(text);
+    var _ = tree(text);
   }
 
   /** Returns whether a string can be parsed as the formula of a parameter. Reports no errors. */

@@ -55,7 +55,7 @@ final class DockerList {
   /** Takes the answers of a round. */
   void update(DockerQuestions questions, Replies replies, List<Target> targets, Instant now) {
     List<Sample> seen = replies.needed(questions.lastSeen());
-    seen.stream().sorted(Comparator.comparing(Sample::value)).forEach(this::add);
+    seen.stream().sorted(Comparator.comparingDouble(Sample::value)).forEach(this::add);
     if (!hasReadPast && replies.failure().isEmpty()) {
       hasReadPast = readPast(questions, replies);
     }
@@ -192,7 +192,7 @@ final class DockerList {
     Map<WorkloadName, FoundWorkload> all = new TreeMap<>();
     expected(questions)
         .filter(one -> one.getKey().hasUsableName())
-        .sorted(Comparator.comparing(one -> one.getValue().lastSeen))
+        .sorted(Comparator.comparingDouble(one -> one.getValue().lastSeen))
         .map(one -> found(one.getKey(), one.getValue()))
         .forEach(one -> all.put(one.name(), one));
     return List.copyOf(all.values());

@@ -52,7 +52,7 @@ public record BackendChecks(
     MappingReader backends = context.reader(component.section(BACKENDS)).allowing(Level.BACKENDS);
     backends.someScalars("unless");
     backends.scalar("found-by");
-    List<Reason> unused =
+    var _ =
         new ReasonReader(Mapping.empty(component.place()), context)
             .read(backends.section(ReasonReader.KEY));
     if (!backends.someScalars("by").isEmpty()) {

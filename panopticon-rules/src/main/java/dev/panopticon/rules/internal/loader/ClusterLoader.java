@@ -91,7 +91,7 @@ public final class ClusterLoader {
    * Reports the problems of a generated cluster file that has no includes. It may have any size.
    */
   public void checkText(String name, String text) {
-    Optional<LoadedCluster> unused =
+    var _ =
         read(
             new SourceFiles(Path.of(name), problems),
             files -> files.openText(name, text),
@@ -100,7 +100,7 @@ public final class ClusterLoader {
 
   /** Reports what is wrong with a cluster file and the files it includes. */
   public void check(Path file, Map<String, ?> given) {
-    Optional<LoadedCluster> unused = load(file, given);
+    var _ = load(file, given);
   }
 
   /** Reports what is wrong with a component file, whatever cluster includes it. */

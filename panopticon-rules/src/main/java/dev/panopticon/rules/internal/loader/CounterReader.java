@@ -101,15 +101,12 @@ final class CounterReader {
       return;
     }
     for (Node item : items(FAILED, owner)) {
-      if (item instanceof Mapping labels && !labels.entries().isEmpty()) {
-        failedIf(matchers(labels), item.place());
-      } else if (item instanceof Scalar text && MATCHERS.matcher(text.text()).matches()) {
-        failedIf(text.text().strip().replaceAll("(?s)^\\{(.*)}$", "$1"), item.place());
-      } else if (item instanceof Scalar text) {
-        add(Optional.of(text), check::failedCounter);
-      } else {
-        refuse(Code.SHAPE, item.place(), "'failed' must be labels like { code: 5.. } or a counter");
-      }
+      switch (item) {
+case Mapping labels when !labels.entries().isEmpty() -> failedIf(matchers(labels), item.place());
+case Scalar text when MATCHERS.matcher(text.text()).matches() -> failedIf(text.text().strip().replaceAll("(?s)^\\{(.*)}$", "$1"), item.place());
+case Scalar text -> add(Optional.of(text), check::failedCounter);
+default -> refuse(Code.SHAPE, item.place(), "'failed' must be labels like { code: 5.. } or a counter");
+}
     }
   }
 

@@ -85,7 +85,7 @@ public final class FleetFile {
                 ? new Includes(changed, files, problems).read()
                 : shared.withRoot(changed.keys()));
         if (!changes.keys().isEmpty()) {
-          Optional<LoadedCluster> unused = cluster(entry.name(), problems);
+          var _ = cluster(entry.name(), problems);
         }
       }
     }

@@ -107,7 +107,7 @@ record StandaloneComponent(Problems problems) {
     ComponentReader reader = new ComponentReader(source, noDefaults, context, dependencies);
     LoadedComponent loaded =
         new LoadedComponent(reader.read(), source, parameters, reader.checks());
-    Optional<Family> unused = reader.family(loaded);
+    var _ = reader.family(loaded);
     dependencies.check(Set.of(source.id()), Set.of(), /* isComplete= */ false);
     if (!problems.hasErrors() && !source.map().section("suppress").has(Code.INEFFECTIVE_KEY.id())) {
       TransientNames.reportUnread(

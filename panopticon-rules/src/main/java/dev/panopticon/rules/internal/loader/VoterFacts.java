@@ -84,6 +84,7 @@ public final class VoterFacts {
         && !reads(both.right(), place);
   }
 
+  @SuppressWarnings("ReferenceEquality") // a shortcut: a shared operand is visited once
   private static boolean reads(Numeric number, int place) {
     return number instanceof Numeric.Computed computed
         ? reads(computed.left(), place)

@@ -343,11 +343,11 @@ public record WorkloadTemplate(
   public static Comparator<WorkloadTemplate> byFit(FoundWorkload.Metrics metrics) {
     return Comparator.comparing(
             (WorkloadTemplate one) -> one.kind != Kind.SERVICE && !one.systems.isEmpty())
-        .thenComparing(one -> count(one.counters, metrics.current()))
-        .thenComparing(one -> count(one.counters, metrics.recent()))
-        .thenComparing(one -> one.systems.size())
+        .thenComparingLong(one -> count(one.counters, metrics.current()))
+        .thenComparingLong(one -> count(one.counters, metrics.recent()))
+        .thenComparingInt(one -> one.systems.size())
         .thenComparing(one -> !one.namespaces.isEmpty())
-        .thenComparing(one -> -one.counters.size())
+        .thenComparingInt(one -> -one.counters.size())
         .thenComparing(
             one -> one.route.map(sign -> metrics.recent().contains(sign) ? 1 : -1).orElse(0));
   }

@@ -31,7 +31,6 @@ class LostDnsIT {
   @Test
   @SuppressWarnings("try") // the proxy is only reached by its port
   void outageWithoutDns_reachesAlertmanager() throws Exception {
-    Path jdk = Programs.requireNewerJdk();
     int port = ServerProcess.freePort();
     Path hosts =
         Files.writeString(
@@ -55,7 +54,7 @@ class LostDnsIT {
             "servers: ['https://%s.test:%d']\ntls_config: { ca_file: trusted.pem }\n"
                 .formatted(name, port));
       }
-      site.environment.put("JAVA_HOME", jdk.toString());
+      site.environment.put("JAVA_HOME", System.getProperty("java.home"));
       site.environment.put(
           "JAVA_TOOL_OPTIONS",
           Installation.SHORT_RUN + " -Dsun.net.inetaddr.ttl=1 -Djdk.net.hosts.file=" + hosts);

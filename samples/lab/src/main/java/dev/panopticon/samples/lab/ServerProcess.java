@@ -141,7 +141,7 @@ public final class ServerProcess implements AutoCloseable {
 
   /** Runs an action if the process ends before it is closed. */
   void onUnexpectedEnd(Runnable told) {
-    var unused =
+    var _ =
         process
             .onExit()
             .thenRun(

@@ -55,7 +55,7 @@ public final class ServerOptions {
    */
   public List<String> replicaLabels() {
     try {
-      ReplicaLabels unused = ReplicaLabels.known().with(replicaLabels);
+      var _ = ReplicaLabels.known().with(replicaLabels);
       return replicaLabels;
     } catch (IllegalArgumentException bad) {
       throw CommandException.usage(

@@ -128,7 +128,7 @@ public final class Main implements Callable<Integer> {
   }
 
   /**
-   * An outage of DNS must not keep the page from reporting it. Java 21 and newer read this property
+   * An outage of DNS must not keep the page from reporting it. Java reads this property
    * at the first lookup, unless {@code networkaddress.cache.stale.ttl} is set. The time counts from
    * the last lookup, and a connection can stay open for months.
    */

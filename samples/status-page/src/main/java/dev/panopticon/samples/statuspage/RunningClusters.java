@@ -74,7 +74,7 @@ final class RunningClusters implements AutoCloseable {
     fleets.forEach(
         (file, fleet) -> {
           long nanos = file.interval().toNanos();
-          Future<?> unused =
+          var _ =
               timer.scheduleWithFixedDelay(
                   () -> follow(file, fleet), nanos, nanos, TimeUnit.NANOSECONDS);
         });

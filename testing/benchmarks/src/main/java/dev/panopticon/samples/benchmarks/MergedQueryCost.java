@@ -67,7 +67,7 @@ final class MergedQueryCost {
           "allocation, against a tenth of the services", many[1] / few[1], 12, " times");
       cost.results.atMost(
           "heap in use, against a tenth of the services", many[2] / few[2], 12, " times");
-      double[] unused = cost.measure(new ManyServices(clusters, 1));
+      var _ = cost.measure(new ManyServices(clusters, 1));
       return cost.results.text();
     }
   }

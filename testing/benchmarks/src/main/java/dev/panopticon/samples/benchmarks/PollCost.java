@@ -61,7 +61,7 @@ public final class PollCost {
   }
 
   static ServerProcess serveCampus(Path folder) throws IOException, InterruptedException {
-    String unused =
+    var _ =
         ExportCost.output(
             "tar", "-xf", RECORDING, "-C", Files.createDirectory(folder.resolve("data")));
     return ServerProcess.startPrometheus(

@@ -171,7 +171,7 @@ public final class ReplayCost {
     return measure(
         () -> {
           Duration before = build.processorTime();
-          String unused = build.step();
+          var _ = build.step();
           return (double) build.processorTime().minus(before).toMillis();
         });
   }
@@ -193,7 +193,7 @@ public final class ReplayCost {
 
   private void compareSite(Results results, Path earlier, Duration period, Instant now)
       throws IOException, InterruptedException {
-    String unused =
+    var _ =
         ExportCost.output(
             "bash", "-c", INIT, folder, ColdStart.JAVA, earlier.toAbsolutePath(), server.uri());
     String what = period.toHours() + " hours of 30 workloads";

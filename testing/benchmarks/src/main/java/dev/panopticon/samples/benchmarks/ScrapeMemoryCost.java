@@ -118,7 +118,7 @@ public final class ScrapeMemoryCost {
       Snapshot snapshot = source.fetch(queries);
       if (poll > polls - MEASURED) {
         long fetched = processorNanos();
-        var unused = SampleText.parse(scrape);
+        var _ = SampleText.parse(scrape);
         nanos[0] += fetched - start;
         nanos[1] += processorNanos() - fetched;
       }

@@ -141,7 +141,7 @@ final class ServeLoad {
       String phase = Instant.now().isBefore(outage) ? " before the outage" : " in it";
       ratings.merge((rating.find() ? rating.group(1) : "unrated") + phase, 1, Integer::sum);
       if (turn % TURNS_BETWEEN_FULL == 0) {
-        String unused = read(page.resolve("/api/v1/status"), fullSeconds);
+        var _ = read(page.resolve("/api/v1/status"), fullSeconds);
       }
       Thread.sleep(PAUSE.toMillis());
     }

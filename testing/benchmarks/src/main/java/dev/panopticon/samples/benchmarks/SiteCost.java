@@ -66,7 +66,7 @@ final class SiteCost {
             SimulatedWatch.INTERVAL.multipliedBy(FIRST_ROUNDS + CostMeter.STEADY_ROUNDS + 1));
     try (SimulatedWatch watch = new SimulatedWatch(rules, server.uri(), start.plusSeconds(1))) {
       for (int i = 0; i < FIRST_ROUNDS; i++) {
-        Cost unused = meter.healthyRound(watch, 1);
+        var _ = meter.healthyRound(watch, 1);
       }
       int stride = services < 100 ? 2 : 4;
       List<Cost> rounds = new ArrayList<>();

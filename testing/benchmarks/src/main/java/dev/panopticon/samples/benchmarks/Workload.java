@@ -104,7 +104,7 @@ enum Workload {
       }
       case DELAYED_FETCH -> {
         try (SnapshotLatency warmUp = new SnapshotLatency(Duration.ZERO)) {
-          double unused = warmUp.snapshot(2_000);
+          var _ = warmUp.snapshot(2_000);
         }
         SnapshotLatency server = new SnapshotLatency(Duration.ofMillis(50));
         opened.add(server);

@@ -46,7 +46,7 @@ public record Templates(List<Part> templates, List<Part> entries) {
     // Of two templates that fit equally well, discovery takes the first.
     Stream.concat(followed.stream(), following.sidecarParts().stream())
         .filter(one -> !isPlain(one))
-        .sorted(Comparator.comparing(Part::kind).thenComparing(Templates::rank))
+        .sorted(Comparator.comparing(Part::kind).thenComparingInt(Templates::rank))
         .forEach(one -> kinds.computeIfAbsent(kindOf(one), key -> new ArrayList<>()).add(one));
     Set<String> ids = new HashSet<>(draft.parts().stream().map(Part::id).toList());
     List<Part> templates = new ArrayList<>();

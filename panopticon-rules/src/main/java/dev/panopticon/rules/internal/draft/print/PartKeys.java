@@ -53,7 +53,7 @@ public final class PartKeys {
         part.packs().stream()
             .flatMap(pack -> pack.parameters().stream())
             .map(Parameter::name)
-            .sorted(Comparator.comparing(List.of(Pack.WINDOW, Pack.HOLD)::indexOf))
+            .sorted(Comparator.comparingInt(List.of(Pack.WINDOW, Pack.HOLD)::indexOf))
             .toList();
     return sorted(all, order);
   }
@@ -138,7 +138,7 @@ public final class PartKeys {
   private static Map<String, Value> sorted(Map<String, Value> values, List<String> order) {
     Map<String, Value> sorted = new LinkedHashMap<>();
     values.entrySet().stream()
-        .sorted(Comparator.comparing(one -> order.indexOf(one.getKey())))
+        .sorted(Comparator.comparingInt(one -> order.indexOf(one.getKey())))
         .forEach(one -> sorted.put(one.getKey(), one.getValue()));
     return sorted;
   }

@@ -240,7 +240,7 @@ public final class Survey {
   private Applications applications(
       Inventory inventory, PackMatches matches, Map<String, String> omissions) {
     Optional<Pack> pack = catalogue.named(Shapes.PACK);
-    Optional<Shapes> shapes = pack.flatMap(unused -> Shapes.read());
+    Optional<Shapes> shapes = pack.flatMap(_ -> Shapes.read());
     if (shapes.isEmpty()) {
       return Applications.NONE;
     }

@@ -62,7 +62,7 @@ record TargetReader(ServerQueries server, Optional<String> machineLabel) {
             .map(TargetReader::labels)
             .collect(Collectors.toSet());
     answers.getOrDefault(ended, List.of()).stream()
-        .sorted(Comparator.comparing(Sample::value).thenComparing(one -> one.labels().toString()))
+        .sorted(Comparator.comparingDouble(Sample::value).thenComparing(one -> one.labels().toString()))
         .forEach(
             sample -> {
               boolean isSilent =

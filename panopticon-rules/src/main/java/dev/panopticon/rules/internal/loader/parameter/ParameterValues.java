@@ -176,6 +176,7 @@ public final class ParameterValues {
   }
 
   /** Returns whether a list stands in for one without a value, which is reported. */
+  @SuppressWarnings("ReferenceEquality") // a list of the user can be equal to the stand-in
   public static boolean isStandIn(List<?> list) {
     return list == NO_LIST;
   }

@@ -253,7 +253,7 @@ public final class SourceFiles {
         .forEach(file -> disk.reread(file, file.equals(RootedPath.of(root).path())));
     for (String pattern : before.patterns().keySet()) {
       try {
-        List<String> unused = rememberedMatch(pattern);
+        var _ = rememberedMatch(pattern);
       } catch (InvalidPathException | IOException remembered) {
         // The failure is part of what was seen.
       }

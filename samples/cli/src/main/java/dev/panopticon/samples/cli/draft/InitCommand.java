@@ -160,7 +160,7 @@ public final class InitCommand implements Callable<Integer> {
       ClusterDraft fitted = fit(first, loaded, once.fetch(loaded.plan()));
       rules = new FirstStart.Rules(fitted.text(), fitted.summary());
     }
-    Cluster unused = load(rules.text()); // reports its errors
+    var _ = load(rules.text()); // reports its errors
     return rules;
   }
 
@@ -229,7 +229,7 @@ public final class InitCommand implements Callable<Integer> {
 
   private int write(FleetDraft fleet, SampleSource source, FolderFiles folder) throws IOException {
     String text = fleet.text();
-    Cluster unused = load(text); // reports its errors
+    var _ = load(text); // reports its errors
     if (isDryRun) {
       shell.out().print(text);
       return ExitCode.HEALTHY.number();
@@ -259,7 +259,7 @@ public final class InitCommand implements Callable<Integer> {
       return ExitCode.HEALTHY.number();
     }
     if (!text.equals(Files.readString(file))) {
-      Cluster unused = replace(file, text);
+      var _ = replace(file, text);
       shell.out().println("added to cluster.yaml: the new clusters and jobs, under 'clusters'");
     }
     return compare(fleet::comparedWith, file, "These edits are left to you, under 'clusters':");
@@ -318,7 +318,7 @@ public final class InitCommand implements Callable<Integer> {
   }
 
   private int compare(Function<Path, List<String>> differences, Path file, String heading) {
-    Cluster unused = RuleOptions.read(file); // reports its errors
+    var _ = RuleOptions.read(file); // reports its errors
     List<String> news = differences.apply(file);
     if (news.isEmpty()) {
       shell.out().println("cluster.yaml is up to date; run 'panopticon' to rate the cluster");

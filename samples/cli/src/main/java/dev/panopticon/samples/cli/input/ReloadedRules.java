@@ -52,7 +52,7 @@ public final class ReloadedRules implements AutoCloseable {
    * fleet.
    */
   public List<Cluster> clusters(SampleSource source) {
-    List<Cluster> unused = clusters(); // notes a change
+    var _ = clusters(); // notes a change
     Set<String> taken = new HashSet<>();
     watches.stream().filter(one -> !one.isFleet()).forEach(one -> taken.add(one.cluster().id()));
     List<RuleWatch> all = new ArrayList<>();

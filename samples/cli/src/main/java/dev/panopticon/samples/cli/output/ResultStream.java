@@ -42,9 +42,8 @@ public final class ResultStream extends PrintStream {
         StandardOutput::isPipe);
   }
 
-  /** Java 17 uses the encoding of the terminal as its default; later versions have a property. */
   private static Charset ofTerminal() {
-    return Charset.forName(System.getProperty("stdout.encoding", Charset.defaultCharset().name()));
+    return Charset.forName(System.getProperty("stdout.encoding"), UTF_8);
   }
 
   /** Flushes the stream, and returns the first write error; a closed pipe is not an error. */

@@ -62,6 +62,7 @@ public record Shell(
   }
 
   /** Returns whether {@code err} is a terminal that can show a progress bar. */
+  @SuppressWarnings("ReferenceEquality") // only the stream of this process can be a terminal
   boolean showsProgress() {
     return err == System.err && !isDumb() && isTerminal("2");
   }
@@ -80,19 +81,9 @@ public record Shell(
     }
   }
 
-  /** Since Java 22, there is a console even without a terminal, and a method to tell them apart. */
-  @SuppressWarnings("SystemConsoleNull") // handles both versions
+  /** With {@code -Djdk.console}, there can be a console without a terminal. */
   private static boolean hasTerminal() {
     Console console = System.console();
-    if (console == null) {
-      return false;
-    }
-    try {
-      return Boolean.TRUE.equals(Console.class.getMethod("isTerminal").invoke(console));
-    } catch (NoSuchMethodException beforeJava22) {
-      return true;
-    } catch (ReflectiveOperationException notTold) {
-      return false;
-    }
+    return console != null && console.isTerminal();
   }
 }

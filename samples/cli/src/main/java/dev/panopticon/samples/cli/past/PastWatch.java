@@ -111,7 +111,7 @@ public final class PastWatch {
 
   private ClusterStatus statusAt(Cluster cluster, Instant moment, Duration lead) {
     AtomicReference<ClusterStatus> latest = new AtomicReference<>();
-    Timeline unused =
+    var _ =
         replay(
             cluster,
             new Period(moment.minus(lead), moment, INTERVAL, /* isQuick= */ false),

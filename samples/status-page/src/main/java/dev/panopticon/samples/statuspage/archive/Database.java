@@ -113,7 +113,7 @@ final class Database implements AutoCloseable {
           (SessionLocal) connector.forReading().unwrap(JdbcConnection.class).getSession();
       FileStore<?> file = session.getDatabase().getStore().getMvStore().getFileStore();
       file.setCacheSize(1);
-      WriteBuffer unused = file.getWriteBuffer(); // takes it out of the pool
+      var _ = file.getWriteBuffer(); // takes it out of the pool
     } catch (SQLException | MVStoreException | DbException broken) {
       // The next read or write reports it.
     }

@@ -100,7 +100,7 @@ public final class MaintenanceRepository {
    * @throws ArchiveException if it cannot be saved; it then has no effect
    */
   public Window add(Window added, String actor) {
-    Maintenance unused = added.maintenance();
+    var _ = added.maintenance();
     List<Window> next = new ArrayList<>();
     database.write(
         () -> {
@@ -207,7 +207,7 @@ public final class MaintenanceRepository {
     return Stream.concat(stored.stream(), fromFile.stream())
         .sorted(
             Comparator.comparing((Window window) -> window.period().from())
-                .thenComparing(Window::id)
+                .thenComparingLong(Window::id)
                 .reversed())
         .toList();
   }
@@ -229,7 +229,7 @@ public final class MaintenanceRepository {
             new Period(Instant.ofEpochMilli(row.getLong(4)), Instant.ofEpochMilli(row.getLong(5))),
             row.getString(6),
             row.getString(7));
-    Maintenance unused = window.maintenance(); // rejects a damaged row
+    var _ = window.maintenance(); // rejects a damaged row
     return window;
   }
 

@@ -207,7 +207,7 @@ public final class VoterValueRepository {
       String voter = line.substring(space + 1);
       if (lines.containsKey(voter) || lines.size() < MAX_VOTERS) {
         lines
-            .computeIfAbsent(voter, unused -> new ArrayList<>())
+            .computeIfAbsent(voter, _ -> new ArrayList<>())
             .add(new Point(row.at(), Double.parseDouble(line.substring(0, space))));
       }
     }

@@ -41,33 +41,27 @@ final class JsonWriter {
   }
 
   private void value(@Nullable Object value) {
-    if (value == null) {
-      json.writeNull();
-    } else if (value instanceof JsonObject object) {
-      object(object);
-    } else if (value instanceof Collection<?> items) {
+    switch (value) {
+case JsonObject object -> object(object);
+case Collection<?> items -> {
       json.writeStartArray();
       items.forEach(this::value);
       json.writeEndArray();
-    } else if (value instanceof Optional<?> optional) {
-      value(optional.orElse(null));
-    } else {
-      plain(value);
     }
+case Optional<?> optional -> value(optional.orElse(null));
+case null -> json.writeNull();
+default -> plain(value);
+}
   }
 
   private void plain(Object value) {
-    if (value instanceof Boolean is) {
-      json.writeBoolean(is);
-    } else if (value instanceof Number number) {
-      number(number.doubleValue());
-    } else if (value instanceof Duration time) {
-      number(time.toNanos() / 1e9);
-    } else if (value instanceof Rating rating) {
-      json.writeString(rating.word());
-    } else {
-      json.writeString(VisibleText.of(value.toString()));
-    }
+    switch (value) {
+case Boolean is -> json.writeBoolean(is);
+case Number number -> number(number.doubleValue());
+case Duration time -> number(time.toNanos() / 1e9);
+case Rating rating -> json.writeString(rating.word());
+default -> json.writeString(VisibleText.of(value.toString()));
+}
   }
 
   private void number(double number) {

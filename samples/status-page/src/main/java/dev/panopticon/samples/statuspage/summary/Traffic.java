@@ -37,7 +37,7 @@ public final class Traffic {
   private static Optional<String> latency(ComponentStatus status) {
     return status.checks().stream()
         .filter(CheckStatus::isAnswered)
-        .sorted(Comparator.comparing(one -> one.check().voters().by().size()))
+        .sorted(Comparator.comparingInt(one -> one.check().voters().by().size()))
         .flatMap(
             check -> rule(check, LatencyRule.class).flatMap(rule -> mean(check, rule)).stream())
         .findFirst();
@@ -58,7 +58,7 @@ public final class Traffic {
         .sorted(
             Comparator.comparing(Traffic::isIdle)
                 .thenComparing(one -> !rule(one).orElseThrow().successesProveWork())
-                .thenComparing(one -> one.check().voters().by().size()))
+                .thenComparingInt(one -> one.check().voters().by().size()))
         .flatMap(check -> describe(check).stream())
         .findFirst();
   }

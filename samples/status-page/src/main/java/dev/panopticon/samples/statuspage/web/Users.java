@@ -148,7 +148,7 @@ public final class Users implements Passwords {
       return true;
     }
     for (int cost = cost(hash); cost < maxCost; cost++) {
-      boolean unused = verifier.test(password, nobody(cost));
+      var _ = verifier.test(password, nobody(cost));
     }
     return false;
   }
