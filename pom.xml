@@ -69,7 +69,7 @@
 
     <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
-    <google-java-format.version>1.37.0</google-java-format.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
     <checkstyle.version>14.6.0</checkstyle.version>
 
     <surefire.version>3.7.0</surefire.version>

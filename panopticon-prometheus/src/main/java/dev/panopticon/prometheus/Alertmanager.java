@@ -274,11 +274,10 @@ public final class Alertmanager {
   public AlertDelivery start() {
     Object owner = new Object();
     List<ClusterDelivery.Target> targets = new ArrayList<>();
-    servers.forEach(
-        (server, pool) ->
-            targets.add(
-                new ClusterDelivery.Target(
-                    new AlertmanagerClient(access, server, DEADLINE, Optional.of(owner)), pool)));
+    servers.forEach((server, pool) ->
+        targets.add(
+            new ClusterDelivery.Target(
+                new AlertmanagerClient(access, server, DEADLINE, Optional.of(owner)), pool)));
     return new AlertDelivery(settings, targets, clock, this::report, () -> access.release(owner));
   }
 

@@ -537,16 +537,15 @@ public final class PrometheusSource implements SampleSource, AutoCloseable {
   private ClusterStatus lookBack(ClusterStatus status, boolean appliesHoldTimes) {
     long endNanos = options.retries().nanos() + options.deadline().toNanos();
     return forThePast()
-        .map(
-            source ->
-                LookBack.of(
-                    status,
-                    appliesHoldTimes,
-                    (queries, from, to, step) ->
-                        source
-                            .replay(Steps.between(from, to, step), () -> endNanos)
-                            .plainSnapshots(queries),
-                    () -> options.retries().nanos() - endNanos > 0))
+        .map(source ->
+            LookBack.of(
+                status,
+                appliesHoldTimes,
+                (queries, from, to, step) ->
+                    source
+                        .replay(Steps.between(from, to, step), () -> endNanos)
+                        .plainSnapshots(queries),
+                () -> options.retries().nanos() - endNanos > 0))
         .orElse(status);
   }
 

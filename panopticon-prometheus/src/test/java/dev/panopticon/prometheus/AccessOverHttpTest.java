@@ -114,11 +114,10 @@ class AccessOverHttpTest {
   void fetch_redirected_doesNotFollowWithCredentials() throws Exception {
     try (FakeServer other = FakeServer.replying(request -> json(number("1")));
         FakeServer server =
-            FakeServer.replying(
-                request ->
-                    FakeServer.raw(
-                        "HTTP/1.1 302 Found\r\nLocation: %s/x\r\nContent-Length: 0\r\n\r\n"
-                            .formatted(other.base())))) {
+            FakeServer.replying(request ->
+                FakeServer.raw(
+                    "HTTP/1.1 302 Found\r\nLocation: %s/x\r\nContent-Length: 0\r\n\r\n"
+                        .formatted(other.base())))) {
       Access access = Access.builder().bearer(Secret.of(TOKEN)).build();
 
       assertThat(ask(FakeServer.source(server.base()).withAccess(access)))
@@ -277,10 +276,9 @@ class AccessOverHttpTest {
     Server nobody = Server.at(URI.create("http://127.0.0.1:9"));
 
     assertThatIOException()
-        .isThrownBy(
-            () ->
-                new AlertmanagerClient(access, nobody, Duration.ofSeconds(10))
-                    .send("POST", "alerts", new byte[0]))
+        .isThrownBy(() ->
+            new AlertmanagerClient(access, nobody, Duration.ofSeconds(10))
+                .send("POST", "alerts", new byte[0]))
         .withMessage(
             "cannot send a request to 127.0.0.1:9: credentials of authorization %s: there is no such file"
                 .formatted(folder.resolve("gone")));

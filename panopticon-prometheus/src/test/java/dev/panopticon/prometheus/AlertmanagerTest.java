@@ -103,11 +103,10 @@ class AlertmanagerTest {
   void close_whileAMessageIsUnderWay_breaksItOffAndSendsNothingMore() throws Exception {
     CountDownLatch never = new CountDownLatch(1);
     try (FakeServer deaf =
-        FakeServer.writing(
-            (request, out) -> {
-              arrived.add(request.method());
-              never.await();
-            })) {
+        FakeServer.writing((request, out) -> {
+          arrived.add(request.method());
+          never.await();
+        })) {
       AlertDelivery alerts = start(List.of(deaf.base()));
       alerts.accept(pair.round("critical", "healthy"));
       next(arrived);
@@ -144,11 +143,10 @@ class AlertmanagerTest {
   @Test
   void onProblem_throwingHandler_keepsNoAlertFromBeingSent() throws Exception {
     try (FakeServer server =
-        FakeServer.replying(
-            request -> {
-              record(request);
-              return FakeServer.reply("500 Oops", "text/plain", "");
-            })) {
+        FakeServer.replying(request -> {
+          record(request);
+          return FakeServer.reply("500 Oops", "text/plain", "");
+        })) {
       Alertmanager to = Alertmanager.at(server.base());
       try (Logged logged = Logged.by(Alertmanager.class);
           AlertDelivery alerts =
@@ -181,10 +179,9 @@ class AlertmanagerTest {
     OutOfMemoryError error = new OutOfMemoryError("made up");
     Alertmanager down =
         Alertmanager.at(closedPort())
-            .onProblem(
-                problem -> {
-                  throw error;
-                });
+            .onProblem(problem -> {
+              throw error;
+            });
     try (Uncaught uncaught = Uncaught.collect();
         AlertDelivery alerts = down.start()) {
       alerts.accept(pair.round("critical", "healthy"));
@@ -251,11 +248,10 @@ class AlertmanagerTest {
   }
 
   private FakeServer recording() throws Exception {
-    return FakeServer.replying(
-        request -> {
-          record(request);
-          return TAKEN;
-        });
+    return FakeServer.replying(request -> {
+      record(request);
+      return TAKEN;
+    });
   }
 
   private void record(FakeServer.Request request) {

@@ -54,15 +54,14 @@ class DeadlineTest {
   void fetch_bodyDrips_failsAtTheDeadlineAndGivesTheConnectionsUp() throws Exception {
     AtomicInteger givenUp = new AtomicInteger();
     try (FakeServer server =
-        FakeServer.writing(
-            (request, out) -> {
-              try {
-                out.write(raw("HTTP/1.1 200 OK\r\nContent-Type: application/json\r\n\r\n"));
-                drip(out);
-              } catch (IOException e) {
-                givenUp.incrementAndGet();
-              }
-            })) {
+        FakeServer.writing((request, out) -> {
+          try {
+            out.write(raw("HTTP/1.1 200 OK\r\nContent-Type: application/json\r\n\r\n"));
+            drip(out);
+          } catch (IOException e) {
+            givenUp.incrementAndGet();
+          }
+        })) {
       assertAllMissTheDeadline(server.base(), 16);
       // On a busy machine, some requests are not even sent before the deadline.
       Polling.await().untilAsserted(() -> assertThat(givenUp).hasValue(server.requests().size()));
@@ -72,11 +71,10 @@ class DeadlineTest {
   @Test
   void fetch_errorBodyDrips_failsAtTheDeadline() throws Exception {
     try (FakeServer server =
-        FakeServer.writing(
-            (request, out) -> {
-              out.write(raw("HTTP/1.1 500 Oops\r\nContent-Type: text/plain\r\n\r\n"));
-              drip(out);
-            })) {
+        FakeServer.writing((request, out) -> {
+          out.write(raw("HTTP/1.1 500 Oops\r\nContent-Type: text/plain\r\n\r\n"));
+          drip(out);
+        })) {
       assertAllMissTheDeadline(server.base(), 16);
     }
   }
@@ -84,11 +82,10 @@ class DeadlineTest {
   @Test
   void fetch_headersDrip_failsAtTheDeadline() throws Exception {
     try (FakeServer server =
-        FakeServer.writing(
-            (request, out) -> {
-              out.write(raw("HTTP/1.1 200 OK\r\nX-Slow: "));
-              drip(out);
-            })) {
+        FakeServer.writing((request, out) -> {
+          out.write(raw("HTTP/1.1 200 OK\r\nX-Slow: "));
+          drip(out);
+        })) {
       assertAllMissTheDeadline(server.base(), 16);
     }
   }

@@ -123,11 +123,10 @@ class FaultsTest {
     Query longQuery = Query.of("up or ".repeat(1_000) + "up");
     for (String refusal : List.of("405 Method Not Allowed", "501 Not Implemented")) {
       try (FakeServer server =
-          FakeServer.replying(
-              request ->
-                  request.method().equals("POST")
-                      ? FakeServer.reply(refusal, "text/plain", "GET only")
-                      : FakeServer.json(UP))) {
+          FakeServer.replying(request ->
+              request.method().equals("POST")
+                  ? FakeServer.reply(refusal, "text/plain", "GET only")
+                  : FakeServer.json(UP))) {
         Answer answer =
             FakeServer.source(server.base()).fetch(List.of(longQuery)).answer(longQuery);
 

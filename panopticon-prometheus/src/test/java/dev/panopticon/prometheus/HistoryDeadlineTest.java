@@ -24,12 +24,11 @@ class HistoryDeadlineTest {
     AtomicLong nanos = new AtomicLong();
     // The first reply lets the minute pass, and asks for a retry.
     try (FakeServer server =
-        FakeServer.replying(
-            request ->
-                nanos.getAndSet(Duration.ofMinutes(1).toNanos()) == 0
-                    ? FakeServer.reply("502 Bad Gateway", "text/plain", "busy")
-                    : FakeServer.json(
-                        "{\"status\":\"success\",\"data\":{\"resultType\":\"matrix\",\"result\":[]}}"))) {
+        FakeServer.replying(request ->
+            nanos.getAndSet(Duration.ofMinutes(1).toNanos()) == 0
+                ? FakeServer.reply("502 Bad Gateway", "text/plain", "busy")
+                : FakeServer.json(
+                    "{\"status\":\"success\",\"data\":{\"resultType\":\"matrix\",\"result\":[]}}"))) {
       PrometheusSource source =
           FakeServer.source(server.base())
               .withDeadline(deadline)

@@ -165,10 +165,9 @@ class JoinedFetchTest {
     return FakeServer.vector(
         PART.matcher(query)
             .results()
-            .map(
-                part ->
-                    "{\"metric\":{\"panopticon_part\":\"%s\"},\"value\":[1,\"%s\"]}"
-                        .formatted(Objects.toString(part.group(2), ""), part.group(1)))
+            .map(part ->
+                "{\"metric\":{\"panopticon_part\":\"%s\"},\"value\":[1,\"%s\"]}"
+                    .formatted(Objects.toString(part.group(2), ""), part.group(1)))
             .collect(Collectors.joining(",")));
   }
 

@@ -46,8 +46,7 @@ class LeaksTest {
    * The JDK's client never closes a connection whose status line or headers it cannot read: too
    * large, a bad name, a Content-Length that is no number. It stays open until this JVM ends, even
    * where the server closes it, and nothing here holds it. So does a call of {@code
-   * HttpClient.send} alone, with JDK 25. All that can be done is to ask such a server
-   * only once.
+   * HttpClient.send} alone, with JDK 25. All that can be done is to ask such a server only once.
    */
   private static final Timing UNCLOSED = Timing.ENDLESS_HEADERS;
 

@@ -63,11 +63,10 @@ class LookBackOverHttpTest {
   void lookBack_thatGetsNoAnswer_leavesTheStatusAndTheServerInUse() throws Exception {
     CountDownLatch never = new CountDownLatch(1);
     try (FakeServer server =
-        server(
-            request -> {
-              never.await();
-              return json("");
-            })) {
+        server(request -> {
+          never.await();
+          return json("");
+        })) {
       PrometheusSource source = source(server);
       ClusterStatus measured = CLUSTER.evaluate(source.fetch(CLUSTER.queries()));
 
@@ -81,11 +80,10 @@ class LookBackOverHttpTest {
   }
 
   private static FakeServer server(FakeServer.Replies toRanges) throws Exception {
-    return FakeServer.replying(
-        request ->
-            request.path().endsWith("range")
-                ? toRanges.reply(request)
-                : json(number("9000", request.query().equals("good") ? "1" : "0")));
+    return FakeServer.replying(request ->
+        request.path().endsWith("range")
+            ? toRanges.reply(request)
+            : json(number("9000", request.query().equals("good") ? "1" : "0")));
   }
 
   private static PrometheusSource source(FakeServer server) {

@@ -94,13 +94,12 @@ class ManyClustersAlertsIT {
   }
 
   private FakeServer recording() throws IOException {
-    return FakeServer.replying(
-        request -> {
-          for (Matcher alert = ALERT.matcher(request.form()); alert.find(); ) {
-            isFiring.put(alert.group(1), !alert.group(2).equals("12"));
-          }
-          // An empty list would mean that the alerts were dropped, and they would be sent again.
-          return FakeServer.json("");
-        });
+    return FakeServer.replying(request -> {
+      for (Matcher alert = ALERT.matcher(request.form()); alert.find(); ) {
+        isFiring.put(alert.group(1), !alert.group(2).equals("12"));
+      }
+      // An empty list would mean that the alerts were dropped, and they would be sent again.
+      return FakeServer.json("");
+    });
   }
 }

@@ -83,11 +83,10 @@ class MeasuredTimesTest {
   @Test
   void fetch_timesAreNotAnswered_failsTheQueryAndNoOther() throws IOException {
     try (FakeServer server =
-        FakeServer.replying(
-            request ->
-                request.query().startsWith("timestamp")
-                    ? reply("400 Bad Request", "application/json", BAD)
-                    : json(vector(VALUES)))) {
+        FakeServer.replying(request ->
+            request.query().startsWith("timestamp")
+                ? reply("400 Bad Request", "application/json", BAD)
+                : json(vector(VALUES)))) {
       Snapshot snapshot = source(server).fetch(List.of(UP.timed(), UP));
 
       assertThat(snapshot.answer(UP.timed()))
@@ -118,11 +117,10 @@ class MeasuredTimesTest {
         "{\"metric\":{\"__name__\":\"up\",\"i\":\"a\"},\"values\":[[1005,\"1\"],[1020,\"2\"]]}";
     String times = "{\"metric\":{\"i\":\"a\"},\"values\":[[1005,\"990\"],[1020,\"991\"]]}";
     try (FakeServer server =
-        FakeServer.replying(
-            request ->
-                json(
-                    vector(request.query().startsWith("timestamp") ? times : values)
-                        .replace("vector", "matrix")))) {
+        FakeServer.replying(request ->
+            json(
+                vector(request.query().startsWith("timestamp") ? times : values)
+                    .replace("vector", "matrix")))) {
       List<Snapshot> snapshots =
           PrometheusSource.at(server.base())
               .withDeadline(Polling.PATIENCE)

@@ -65,9 +65,8 @@ class MergedFetchTest {
           default -> samples(List.of("1"));
         };
     try (FakeServer server =
-        FakeServer.replying(
-            request ->
-                QUERIES.contains(Query.of(request.query())) ? samples(jobs(request)) : unknown)) {
+        FakeServer.replying(request ->
+            QUERIES.contains(Query.of(request.query())) ? samples(jobs(request)) : unknown)) {
       assertAnswered(source(server).fetch(QUERIES), QUERIES);
     }
   }
@@ -133,9 +132,8 @@ class MergedFetchTest {
   @Test
   void fetch_badMemberInEachHalf_affectsOnlyThese() throws IOException {
     try (FakeServer server =
-        engine(
-            jobs ->
-                jobs.contains("10") || jobs.contains("41") ? faulty("422", jobs) : samples(jobs))) {
+        engine(jobs ->
+            jobs.contains("10") || jobs.contains("41") ? faulty("422", jobs) : samples(jobs))) {
       assertAnswered(source(server).fetch(QUERIES), QUERIES.subList(1, QUERIES.size() - 1));
     }
   }
@@ -167,11 +165,8 @@ class MergedFetchTest {
   void fetch_serverThatHasStoppedAnswering_isNotAskedInHalves(String status) throws IOException {
     AtomicBoolean isDown = new AtomicBoolean();
     try (FakeServer server =
-        FakeServer.replying(
-            request ->
-                isDown.get()
-                    ? faulty(status, List.of())
-                    : reply(request, MergedFetchTest::samples))) {
+        FakeServer.replying(request ->
+            isDown.get() ? faulty(status, List.of()) : reply(request, MergedFetchTest::samples))) {
       PrometheusSource source = source(server);
       assertAnswered(source.fetch(QUERIES), QUERIES);
       isDown.set(true);
@@ -186,11 +181,10 @@ class MergedFetchTest {
   void fetch_mergedQueryThatTimesOut_isNeitherRepeatedNorSplit() throws IOException {
     AtomicLong nanos = new AtomicLong();
     try (FakeServer server =
-        engine(
-            jobs -> {
-              nanos.addAndGet(Duration.ofMinutes(6).toNanos());
-              return faulty("503", jobs);
-            })) {
+        engine(jobs -> {
+          nanos.addAndGet(Duration.ofMinutes(6).toNanos());
+          return faulty("503", jobs);
+        })) {
       PrometheusSource source =
           source(server).withRetries(new RetryPolicy(nanos::get, () -> 0, pause -> {}));
 
@@ -203,14 +197,12 @@ class MergedFetchTest {
   @Test
   void fetchEach_clustersWithAndWithoutData_areJudgedSeparately() throws IOException {
     try (FakeServer server =
-        FakeServer.writing(
-            (request, out) ->
-                out.write(
-                    reply(
-                        request,
-                        jobs ->
-                            samples(
-                                jobs.stream().filter(job -> !job.equals(BAD_JOB)).toList()))))) {
+        FakeServer.writing((request, out) ->
+            out.write(
+                reply(
+                    request,
+                    jobs ->
+                        samples(jobs.stream().filter(job -> !job.equals(BAD_JOB)).toList()))))) {
       List<Snapshot> snapshots = source(server).fetchEach(List.of(others(), List.of(BAD)));
 
       assertThat(snapshots.get(0).answers().keySet()).containsExactlyElementsOf(others());

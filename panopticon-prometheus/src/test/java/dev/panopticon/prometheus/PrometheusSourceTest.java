@@ -105,11 +105,10 @@ class PrometheusSourceTest {
   @Test
   void fetch_oneQueryFails_othersAreAnswered() throws Exception {
     try (FakeServer server =
-        FakeServer.replying(
-            request ->
-                request.query().equals("1")
-                    ? FakeServer.reply("502 Bad Gateway", "text/html", "<html>")
-                    : json(number("1")))) {
+        FakeServer.replying(request ->
+            request.query().equals("1")
+                ? FakeServer.reply("502 Bad Gateway", "text/html", "<html>")
+                : json(number("1")))) {
       Snapshot snapshot = FakeServer.source(server.base()).fetch(queries(3));
 
       assertThat(snapshot.answer(Query.of("0"))).isInstanceOf(Answer.Samples.class);
@@ -132,14 +131,13 @@ class PrometheusSourceTest {
     Thread asking = Thread.currentThread();
     CountDownLatch never = new CountDownLatch(1);
     try (FakeServer server =
-        FakeServer.replying(
-            request -> {
-              if (request.query().equals("1")) {
-                asking.interrupt();
-                never.await();
-              }
-              return json(number("1"));
-            })) {
+        FakeServer.replying(request -> {
+          if (request.query().equals("1")) {
+            asking.interrupt();
+            never.await();
+          }
+          return json(number("1"));
+        })) {
       Snapshot snapshot = FakeServer.source(server.base()).withMaxInFlight(1).fetch(queries(3));
 
       assertThat(Thread.interrupted()).isTrue();
@@ -154,13 +152,12 @@ class PrometheusSourceTest {
   void fetch_manyTimes_leavesNoThreadBehind() throws Exception {
     CountDownLatch never = new CountDownLatch(1);
     try (FakeServer server =
-        FakeServer.replying(
-            request -> {
-              if (request.query().equals("9")) {
-                never.await();
-              }
-              return json(number("1"));
-            })) {
+        FakeServer.replying(request -> {
+          if (request.query().equals("9")) {
+            never.await();
+          }
+          return json(number("1"));
+        })) {
       PrometheusSource source =
           FakeServer.source(server.base()).withDeadline(Duration.ofMillis(100));
       for (int i = 0; i < 20; i++) {

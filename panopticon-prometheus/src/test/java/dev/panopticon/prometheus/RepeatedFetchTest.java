@@ -33,13 +33,12 @@ class RepeatedFetchTest {
             Stream.concat(Stream.of(PRESENT), past.stream()).toList(),
             query -> past.contains(query) ? Age.LATEST_IF_QUICK : Age.NOW);
     try (FakeServer server =
-            FakeServer.replying(
-                request -> {
-                  if (request.query().contains("offset")) {
-                    read.await();
-                  }
-                  return FakeServer.json(FakeServer.number("1"));
-                });
+            FakeServer.replying(request -> {
+              if (request.query().contains("offset")) {
+                read.await();
+              }
+              return FakeServer.json(FakeServer.number("1"));
+            });
         PrometheusSource source = FakeServer.source(server.base()).withMaxInFlight(maxInFlight)) {
       assertThat(source.fetch(List.of(PRESENT)).answer(PRESENT)).isInstanceOf(Answer.Samples.class);
 
@@ -52,10 +51,9 @@ class RepeatedFetchTest {
       read.countDown();
 
       Polling.await()
-          .until(
-              () ->
-                  source.fetch(all).answers().values().stream()
-                      .allMatch(Answer.Samples.class::isInstance));
+          .until(() ->
+              source.fetch(all).answers().values().stream()
+                  .allMatch(Answer.Samples.class::isInstance));
       assertThat(server.requests())
           .filteredOn(one -> one.query().contains("offset"))
           .hasSize(count);

@@ -92,11 +92,10 @@ class ReplayTest {
   @Test
   void snapshots_whereAPartFails_sayWhyAndGoOn() throws Exception {
     try (FakeServer server =
-        FakeServer.replying(
-            request ->
-                request.parameters().get("start").equals("1005.000")
-                    ? reply("503 Service Unavailable", "text/plain", "starting")
-                    : json(matrix("")))) {
+        FakeServer.replying(request ->
+            request.parameters().get("start").equals("1005.000")
+                ? reply("503 Service Unavailable", "text/plain", "starting")
+                : json(matrix("")))) {
       List<Snapshot> snapshots =
           replay(server, Replay.STEPS_A_REQUEST).snapshots(List.of(UP)).toList();
 

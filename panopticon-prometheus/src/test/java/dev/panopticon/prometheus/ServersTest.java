@@ -212,11 +212,10 @@ class ServersTest {
   @Test
   void fetch_serversDifferInTheirPrefixOnly_areToldApart() throws Exception {
     try (FakeServer gateway =
-        FakeServer.replying(
-            request ->
-                request.path().startsWith("/one/")
-                    ? reply("502 Oops", "text/plain", "")
-                    : json(number("2")))) {
+        FakeServer.replying(request ->
+            request.path().startsWith("/one/")
+                ? reply("502 Oops", "text/plain", "")
+                : json(number("2")))) {
       PrometheusSource source =
           FakeServer.source(gateway.base().resolve("/one/"), gateway.base().resolve("/two"))
               .withRetries(retries);
@@ -238,11 +237,10 @@ class ServersTest {
   @Test
   void fetch_firstLacksOneAnswer_allComeFromTheSecond() throws Exception {
     try (FakeServer one =
-            FakeServer.replying(
-                request ->
-                    request.query().equals("b")
-                        ? reply("500 Oops", "text/plain", "x")
-                        : json(number("1")));
+            FakeServer.replying(request ->
+                request.query().equals("b")
+                    ? reply("500 Oops", "text/plain", "x")
+                    : json(number("1")));
         FakeServer two = giving("2")) {
       assertThat(source(one, two).fetch(QUERIES).answers().values()).containsOnly(value(2));
     }
@@ -448,11 +446,10 @@ class ServersTest {
           return NOW;
         };
     try (FakeServer one =
-            FakeServer.replying(
-                request ->
-                    isUp.get()
-                        ? json(number(request.time(), "1"))
-                        : reply("401 No", "text/plain", ""));
+            FakeServer.replying(request ->
+                isUp.get()
+                    ? json(number(request.time(), "1"))
+                    : reply("401 No", "text/plain", ""));
         FakeServer two = giving("2")) {
       PrometheusSource source = source(one, two).withClock(clock.withZone(ZoneOffset.UTC));
       source.fetch(QUERIES);
@@ -486,10 +483,9 @@ class ServersTest {
       pass(Duration.ofSeconds(seconds - 1));
       assertThat(source.fetch(QUERIES).answers().values())
           .hasSize(3)
-          .allSatisfy(
-              answer ->
-                  assertThat(((Answer.Failed) answer).cause())
-                      .contains("HTTP " + status, "Retry-After"));
+          .allSatisfy(answer ->
+              assertThat(((Answer.Failed) answer).cause())
+                  .contains("HTTP " + status, "Retry-After"));
       assertThat(one.requests()).hasSize(sent);
       assertThat(source.withHeader("X-Scope-OrgID", "other").fetch(QUERIES).answers().values())
           .containsOnly(value(1));
@@ -547,19 +543,17 @@ class ServersTest {
   private static FakeServer unableToCompute(String queries, String error) throws Exception {
     String refusal =
         "{\"status\":\"error\",\"errorType\":\"execution\",\"error\":\"" + error + "\"}";
-    return FakeServer.replying(
-        request ->
-            queries.contains(request.query())
-                ? reply("422 No", "application/json", refusal)
-                : json(number("1")));
+    return FakeServer.replying(request ->
+        queries.contains(request.query())
+            ? reply("422 No", "application/json", refusal)
+            : json(number("1")));
   }
 
   private static FakeServer failingFor(String queries, String value) throws Exception {
-    return FakeServer.replying(
-        request ->
-            queries.contains(request.query())
-                ? reply("401 No", "text/plain", "")
-                : json(number(value)));
+    return FakeServer.replying(request ->
+        queries.contains(request.query())
+            ? reply("401 No", "text/plain", "")
+            : json(number(value)));
   }
 
   private static byte[] dated(FakeServer.Request request, Instant date) {

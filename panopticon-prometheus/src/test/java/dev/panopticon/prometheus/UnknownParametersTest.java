@@ -23,7 +23,8 @@ class UnknownParametersTest {
   private static final String GOOGLE =
       """
       {"error": {"code": 400, "status": "INVALID_ARGUMENT", "message": \
-      "Invalid JSON payload received. Unknown name \\"%s\\": Cannot bind query parameter."}}""";
+      "Invalid JSON payload received. Unknown name \\"%s\\": Cannot bind query parameter."}}\
+      """;
 
   private final AtomicLong later = new AtomicLong();
 
@@ -86,12 +87,11 @@ class UnknownParametersTest {
   }
 
   private static FakeServer knowing(Set<String> known) throws Exception {
-    return FakeServer.replying(
-        request ->
-            request.parameters().keySet().stream()
-                .filter(name -> !known.contains(name))
-                .findFirst()
-                .map(name -> reply("400 Bad", "application/json", GOOGLE.formatted(name)))
-                .orElseGet(() -> json(number("1"))));
+    return FakeServer.replying(request ->
+        request.parameters().keySet().stream()
+            .filter(name -> !known.contains(name))
+            .findFirst()
+            .map(name -> reply("400 Bad", "application/json", GOOGLE.formatted(name)))
+            .orElseGet(() -> json(number("1"))));
   }
 }

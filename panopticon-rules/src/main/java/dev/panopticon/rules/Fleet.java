@@ -294,13 +294,10 @@ public final class Fleet {
         .forEach(one -> end(one.getValue(), one.getKey().cluster()));
     watches.keySet().retainAll(current);
     deliverLastRounds(current);
-    pool.addTogether(
-        () ->
-            current.forEach(
-                rules ->
-                    watches.computeIfAbsent(
-                        rules,
-                        any -> settings.apply(Panopticon.of(rules::cluster, source)).start(pool))));
+    pool.addTogether(() ->
+        current.forEach(rules ->
+            watches.computeIfAbsent(
+                rules, any -> settings.apply(Panopticon.of(rules::cluster, source)).start(pool))));
   }
 
   private void end(Watch watch, Cluster last) {
@@ -314,15 +311,14 @@ public final class Fleet {
   /** Events of a cluster that is back are given up, because they would end its new incidents. */
   private void deliverLastRounds(List<RuleWatch> current) {
     Map.copyOf(retired)
-        .forEach(
-            (watch, last) -> {
-              watch.retire(last);
-              if (watch.tracker().state().undelivered().isEmpty()
-                  || current.stream().anyMatch(one -> one.cluster().id().equals(last.id()))) {
-                watch.close();
-                retired.remove(watch);
-              }
-            });
+        .forEach((watch, last) -> {
+          watch.retire(last);
+          if (watch.tracker().state().undelivered().isEmpty()
+              || current.stream().anyMatch(one -> one.cluster().id().equals(last.id()))) {
+            watch.close();
+            retired.remove(watch);
+          }
+        });
   }
 
   /**

@@ -131,12 +131,11 @@ final class RuleCheck {
   }
 
   private void component(Path file) {
-    collect(
-        given -> {
-          Problems problems = new Problems();
-          Discoveries.loader(problems).checkComponent(file, given);
-          return lintedOn.isPresent() || problems.hasErrors() ? problems : new Problems();
-        });
+    collect(given -> {
+      Problems problems = new Problems();
+      Discoveries.loader(problems).checkComponent(file, given);
+      return lintedOn.isPresent() || problems.hasErrors() ? problems : new Problems();
+    });
   }
 
   /**

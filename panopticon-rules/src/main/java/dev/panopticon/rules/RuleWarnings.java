@@ -94,10 +94,8 @@ final class RuleWarnings {
   List<Problem> ofSource(ClusterStatus status, SampleSource source) {
     return loaded()
         .filter(rules -> rules.fleet().isEmpty())
-        .map(
-            rules ->
-                LiveCheck.hidingFaults(
-                    rules, LocalDate.now(ZoneId.systemDefault()), status, source))
+        .map(rules ->
+            LiveCheck.hidingFaults(rules, LocalDate.now(ZoneId.systemDefault()), status, source))
         .orElse(List.of());
   }
 

@@ -257,10 +257,8 @@ public final class RuleWatch implements AutoCloseable {
     ClusterLoader loader = Discoveries.loader(problems, ownWorkload);
     Optional<RuleWarnings> rules =
         read(loader)
-            .map(
-                one ->
-                    new RuleWarnings(
-                        one, () -> read(Discoveries.loader(new Problems(), ownWorkload))));
+            .map(one ->
+                new RuleWarnings(one, () -> read(Discoveries.loader(new Problems(), ownWorkload))));
     return new Loaded(loader.seen(), rules, rules.isPresent() ? List.of() : problems.sorted());
   }
 

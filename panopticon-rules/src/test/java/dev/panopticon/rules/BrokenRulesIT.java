@@ -138,6 +138,7 @@ class BrokenRulesIT {
             """
             swarm-cluster.yaml:11:5: error: docker.yaml is not UTF-8 text [PAN-002]
               11 |   - docker.yaml
-                 |     ^^^^^^^^^^^""");
+                 |     ^^^^^^^^^^^\
+            """);
   }
 }

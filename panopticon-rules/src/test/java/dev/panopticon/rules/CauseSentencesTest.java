@@ -64,20 +64,19 @@ class CauseSentencesTest {
             Map.of());
     List<Sample> samples =
         Stream.of("10.0.0.1:80", "10.0.0.2:80")
-            .map(
-                address ->
-                    Sample.of(
-                        Labels.of(
-                            "up",
-                            "job",
-                            "store",
-                            "instance",
-                            address,
-                            "namespace",
-                            "a",
-                            "pod",
-                            "store-0"),
-                        0))
+            .map(address ->
+                Sample.of(
+                    Labels.of(
+                        "up",
+                        "job",
+                        "store",
+                        "instance",
+                        address,
+                        "namespace",
+                        "a",
+                        "pod",
+                        "store-0"),
+                    0))
             .toList();
 
     assertThat(

@@ -50,10 +50,9 @@ class ClientFileSecretsTest {
     }
 
     assertThat(problems)
-        .allSatisfy(
-            problem ->
-                assertThat(problem + problem.place().source().line(problem.place().line()))
-                    .doesNotContain("SECRET"));
+        .allSatisfy(problem ->
+            assertThat(problem + problem.place().source().line(problem.place().line()))
+                .doesNotContain("SECRET"));
   }
 
   @ParameterizedTest

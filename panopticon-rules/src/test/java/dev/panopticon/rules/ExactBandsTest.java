@@ -103,11 +103,10 @@ class ExactBandsTest {
       points.addAll(List.of(breakpoint, Math.nextUp(breakpoint), Math.nextDown(breakpoint)));
     }
     for (double point : points) {
-      bands.ifPresent(
-          exact ->
-              assertThat(exact.rating(point))
-                  .as("%s of %s", point, exact)
-                  .isEqualTo(rated(check, point)));
+      bands.ifPresent(exact ->
+          assertThat(exact.rating(point))
+              .as("%s of %s", point, exact)
+              .isEqualTo(rated(check, point)));
     }
   }
 
@@ -116,14 +115,12 @@ class ExactBandsTest {
       @ForAll("conditions") String healthy, @ForAll double random) {
     Optional<ExactBands> bands = bands(write(folder, "healthy: '%s'\n".formatted(healthy)));
 
-    bands.ifPresent(
-        exact -> {
-          assertThat(exact.bands()).filteredOn(band -> band.contains(random)).hasSize(1);
-          for (int i = 1; i < exact.bands().size(); i++) {
-            assertThat(exact.bands().get(i).rating())
-                .isNotEqualTo(exact.bands().get(i - 1).rating());
-          }
-        });
+    bands.ifPresent(exact -> {
+      assertThat(exact.bands()).filteredOn(band -> band.contains(random)).hasSize(1);
+      for (int i = 1; i < exact.bands().size(); i++) {
+        assertThat(exact.bands().get(i).rating()).isNotEqualTo(exact.bands().get(i - 1).rating());
+      }
+    });
   }
 
   @Provide

@@ -340,11 +340,10 @@ class FamilyTest {
     assertThat(status.components())
         .filteredOn(one -> one.component().about().title().equals("Service " + name))
         .singleElement()
-        .satisfies(
-            member -> {
-              assertThat(member.rating()).isEqualTo(HEALTHY);
-              assertThat(member.component().labels()).containsEntry("app", name);
-            });
+        .satisfies(member -> {
+          assertThat(member.rating()).isEqualTo(HEALTHY);
+          assertThat(member.component().labels()).containsEntry("app", name);
+        });
   }
 
   @Test
@@ -499,13 +498,12 @@ class FamilyTest {
             rules(),
             queries ->
                 IntStream.range(0, steps.size())
-                    .mapToObj(
-                        i -> {
-                          Shop then = new Shop(steps.get(i).toArray(String[]::new));
-                          then.failing.add("old");
-                          then.now = then.now.plus(step.multipliedBy(i));
-                          return then.fetch(queries);
-                        }),
+                    .mapToObj(i -> {
+                      Shop then = new Shop(steps.get(i).toArray(String[]::new));
+                      then.failing.add("old");
+                      then.now = then.now.plus(step.multipliedBy(i));
+                      return then.fetch(queries);
+                    }),
             step);
 
     assertThat(timeline.incidents(Subject.component("new"))).isEmpty();

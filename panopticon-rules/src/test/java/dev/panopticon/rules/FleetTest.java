@@ -101,10 +101,9 @@ class FleetTest {
 
     private Snapshot withFaults(Snapshot snapshot) {
       Map<Query, Answer> answers = new LinkedHashMap<>(snapshot.answers());
-      faults.forEach(
-          (text, fault) ->
-              answers.replaceAll(
-                  (query, answer) -> query.text().contains(text) ? fault.apply(answer) : answer));
+      faults.forEach((text, fault) ->
+          answers.replaceAll(
+              (query, answer) -> query.text().contains(text) ? fault.apply(answer) : answer));
       return snapshot.with(answers);
     }
 
@@ -236,11 +235,10 @@ class FleetTest {
 
     private List<String> firing() {
       List<String> all = new ArrayList<>();
-      trackers.forEach(
-          (id, tracker) ->
-              tracker.state().incidents().stream()
-                  .flatMap(one -> one.alerts().stream())
-                  .forEach(alert -> all.add(id + "/" + alert.component())));
+      trackers.forEach((id, tracker) ->
+          tracker.state().incidents().stream()
+              .flatMap(one -> one.alerts().stream())
+              .forEach(alert -> all.add(id + "/" + alert.component())));
       return all;
     }
   }
@@ -362,12 +360,10 @@ class FleetTest {
       file.poll();
 
       Polling.await()
-          .untilAsserted(
-              () -> {
-                fleet.update(pool, each -> each);
-                assertThat(offered)
-                    .endsWith(IncidentEvent.Kind.RESOLVED, IncidentEvent.Kind.RESOLVED);
-              });
+          .untilAsserted(() -> {
+            fleet.update(pool, each -> each);
+            assertThat(offered).endsWith(IncidentEvent.Kind.RESOLVED, IncidentEvent.Kind.RESOLVED);
+          });
     }
   }
 

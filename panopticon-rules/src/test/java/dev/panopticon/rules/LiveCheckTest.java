@@ -120,9 +120,9 @@ class LiveCheckTest {
                 RecordedSamples.of(
                     SampleText.parse(
                         """
-                    probe_success{instance="https://wiki.example.org:443"} 1
-                    probe_success{instance="https://wiki.example.org:9443"} 1
-                    """),
+                        probe_success{instance="https://wiki.example.org:443"} 1
+                        probe_success{instance="https://wiki.example.org:9443"} 1
+                        """),
                     Instant.EPOCH)))
         .extracting(Problem::message)
         .contains(

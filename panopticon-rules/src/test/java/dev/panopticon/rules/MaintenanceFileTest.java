@@ -87,6 +87,7 @@ class MaintenanceFileTest {
                 |                                                ^^
             maintenance.yaml:8:5: error: maintenance must be a map like { node: node3, to: 2026-12-21T16:00:00Z }, found a string [PAN-006]
               8 |   - node3
-                |     ^^^^^""");
+                |     ^^^^^\
+            """);
   }
 }

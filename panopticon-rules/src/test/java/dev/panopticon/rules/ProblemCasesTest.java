@@ -105,11 +105,10 @@ class ProblemCasesTest {
         .containsExactlyElementsOf(
             Stream.of(Code.values())
                 .filter(code -> code != Code.NOT_EXPORTABLE) // only an export finds it
-                .filter(
-                    code ->
-                        code.severity() == Severity.ERROR
-                            || code == Code.STALE_SUPPRESSION
-                            || LiveSource.CODES.contains(code))
+                .filter(code ->
+                    code.severity() == Severity.ERROR
+                        || code == Code.STALE_SUPPRESSION
+                        || LiveSource.CODES.contains(code))
                 .toList());
   }
 

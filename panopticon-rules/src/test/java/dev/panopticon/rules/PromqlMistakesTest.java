@@ -104,12 +104,10 @@ class PromqlMistakesTest {
             selector.map(s -> "sum by (job) (" + s + ")"),
             Arbitraries.of("and", "or", "unless", "by", "bool_metric", "job:up:sum"));
     return Arbitraries.of("+", "-", "*", "/", "==", "!=", "> bool", "and", "or", "unless", "^")
-        .flatMap(
-            sign ->
-                operand
-                    .tuple2()
-                    .map(
-                        (Tuple.Tuple2<String, String> two) ->
-                            "%s %s (%s)".formatted(two.get1(), sign, two.get2())));
+        .flatMap(sign ->
+            operand
+                .tuple2()
+                .map((Tuple.Tuple2<String, String> two) ->
+                    "%s %s (%s)".formatted(two.get1(), sign, two.get2())));
   }
 }

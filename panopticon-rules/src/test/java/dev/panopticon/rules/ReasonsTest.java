@@ -22,7 +22,8 @@ class ReasonsTest {
   private static final String REASONS =
       """
       disk: { query: disk_full, checks: backlog, fault: "its disk {{ $labels.disk }} has {{ $value }} MB left", runbook: "First: `df {{ $labels.disk }}`." },
-      relay: { query: relay_down, fault: its relay is down. }""";
+      relay: { query: relay_down, fault: its relay is down. }\
+      """;
 
   @TempDir Path folder;
 
@@ -84,10 +85,9 @@ class ReasonsTest {
 
     assertThat(cluster.queries()).hasSize(2);
     assertThat(
-            status.withReasons(
-                queries -> {
-                  throw new AssertionError("asked for " + queries);
-                }))
+            status.withReasons(queries -> {
+              throw new AssertionError("asked for " + queries);
+            }))
         .isSameAs(status);
   }
 

@@ -119,7 +119,8 @@ class RuleCheckTest {
               write `least`
             rules/web.yaml:16:10: error: 'for' must be a duration like 1h30m, 15s or 500ms, or a parameter that is one; was 'least' [PAN-007]
               16 |     for: least
-                 |          ^^^^^""");
+                 |          ^^^^^\
+            """);
   }
 
   @Test
@@ -144,7 +145,8 @@ class RuleCheckTest {
               write `component`
             rules/web.yaml:3:13: error: 'panopticon' must be 1, the version of the format, was '2' [PAN-007]
               3 | panopticon: 2
-                |             ^""");
+                |             ^\
+            """);
   }
 
   @Test
@@ -174,7 +176,8 @@ class RuleCheckTest {
             rules/parts/alone.yaml:2:12: error: the id of a component must consist of lower-case letters, digits and hyphens, and not be 'cluster' or 'source'; was 'Alone' [PAN-008]
               2 | component: Alone
                 |            ^^^^^
-              write `alone`""");
+              write `alone`\
+            """);
   }
 
   @Test
@@ -266,9 +269,8 @@ class RuleCheckTest {
                 + "components: { a: { x: 1 } }\n");
 
     assertThat(RuleFiles.lint(path, Map.of("n", "2"), TODAY))
-        .extracting(
-            problem ->
-                problem.code().id() + " " + path.relativize(Path.of(problem.place().toString())))
+        .extracting(problem ->
+            problem.code().id() + " " + path.relativize(Path.of(problem.place().toString())))
         .containsExactly(
             "PAN-004 bad.yaml:4:20", "PAN-050 good.yaml:3:15", "PAN-088 good.yaml:4:15");
   }

@@ -151,10 +151,9 @@ class RuleWatchTest extends WatchedRules {
   void poll_aListenerThatThrows_findsTheSetInForce() throws IOException {
     RuleWatch watch =
         RuleWatch.builder(file)
-            .onReload(
-                reload -> {
-                  throw new IllegalStateException("not my day");
-                })
+            .onReload(reload -> {
+              throw new IllegalStateException("not my day");
+            })
             .load();
     write("cluster.yaml", including("b.yaml"));
     watch.poll();

@@ -256,11 +256,10 @@ class RulesArchitectureTest {
     assertThat(
             MAIN.stream()
                 .flatMap(one -> one.getAccessesFromSelf().stream())
-                .filter(
-                    access ->
-                        wanted
-                            .matcher(access.getTargetOwner().getName() + "." + access.getName())
-                            .matches())
+                .filter(access ->
+                    wanted
+                        .matcher(access.getTargetOwner().getName() + "." + access.getName())
+                        .matches())
                 .map(access -> access.getOriginOwner().getName().replaceAll(".*\\.|\\$.*", "")))
         .as(task)
         .isNotEmpty()

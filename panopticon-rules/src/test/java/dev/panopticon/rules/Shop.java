@@ -47,9 +47,8 @@ final class Shop implements SampleSource {
     now = now.plusSeconds(15);
     List<Sample> samples =
         services.stream()
-            .map(
-                name ->
-                    sample(Map.of("__name__", "ok", "app", name), failing.contains(name) ? 0 : 1))
+            .map(name ->
+                sample(Map.of("__name__", "ok", "app", name), failing.contains(name) ? 0 : 1))
             .toList();
     Map<Query, Answer> answers =
         new LinkedHashMap<>(RecordedSamples.of(samples, now).complete().fetch(queries).answers());

@@ -36,35 +36,35 @@ class StackCausesTest {
       delimiter = '|',
       textBlock =
           """
-      a worker that died harmlessly | web: stack: a; mail: stack: a | 60 mail down, 420 web errors | web mail
-      also beside an equal | cart: stack: a; mail: stack: a | 60 mail down, 420 cart errors | cart mail
-      one that hurt at once | cart: stack: a; mail: stack: a | 60 mail down, 90 cart errors | mail
-      failures that outlast a repair | web: stack: a; pay: stack: a | 60 pay errors, 60 web errors, 120 pay fine | pay
-      but not those that begin after it | web: stack: a; pay: stack: a | 60 pay errors, 120 pay fine, 120 web errors | web
-      nor after errors of an equal | cart: stack: a; pay: stack: a | 60 pay errors, 120 pay fine, 120 cart errors | cart
-      the machine of a callee | web: stack: a, depends-on: { hosts: maybe }; pay: stack: a; hosts: machines: true | 60 pay full, 60 web errors | hosts
-      the machine of a stranger | web: stack: a, depends-on: { hosts: maybe }; pay: stack: b; hosts: machines: true | 60 pay full, 60 web errors | hosts web
-      no way around `none` | web: stack: a, depends-on: { db: none }; pay: stack: a; db: stack: a | 60 db errors, 60 web errors | web db
-      nor through a shared service | web: stack: a; auth: stack: all; db: stack: b | 60 db errors, 60 web errors | web db
-      a dead proxy takes the traffic away | lb: stack: a, init: { kind: proxy }; busy: stack: a | 60 lb down, 90 busy quiet | lb
-      but not in another stack | lb: stack: a, init: { kind: proxy }; busy: stack: b | 60 lb down, 90 busy quiet | lb busy
-      the only restart | cart: stack: a; pay: stack: a | 50 pay restart, 60 pay errors, 90 cart errors | pay
-      the only release | cart: stack: a; pay: stack: a; tax: stack: a | 50 pay release, 60 pay errors, 60 cart errors, 60 tax errors | pay
-      evidence before names | web: stack: a; pay: stack: a | 50 web restart, 60 pay errors, 60 web errors | web
-      an old fault whose requests still fail | web: stack: a; pay: stack: a | 60 pay errors, 900 web errors | pay
-      but not an old fault of a store | web: stack: a; db: stack: a | 60 db errors, 900 web errors | web db
-      two restarts | cart: stack: a; pay: stack: a | 50 pay restart, 50 cart restart, 60 pay errors, 60 cart errors | cart pay
-      an old restart | cart: stack: a; pay: stack: a | 50 pay restart, 300 pay errors, 300 cart errors | cart pay
-      a release that worked | cart: stack: a; pay: stack: a | 50 pay release, 300 pay errors, 300 cart errors | cart pay
-      failures far apart | cart: stack: a; pay: stack: a | 50 pay restart, 60 pay errors, 300 cart errors | cart pay
-      a restart in another stack | cart: stack: a; pay: stack: b | 50 pay restart, 60 pay errors, 60 cart errors | cart pay
-      a restart of a listed caller | cart: stack: a, depends-on: { pay: maybe }; pay: stack: a | 50 cart restart, 60 pay errors, 60 cart errors | pay
-      a restart that is ruled out | cart: stack: a, depends-on: { pay: none }; pay: stack: a, depends-on: { cart: none } | 50 pay restart, 60 pay errors, 60 cart errors | cart pay
-      a store that names its exporter | cart: stack: a; db: stack: a, needs: { exporter: its own } | 60 db errors, 60 cart errors | db
-          a dead store before a restart | cart: stack: a; pay: stack: a; db: stack: a | 50 pay restart, 60 db down, 60 pay errors, 60 cart errors | db
-      effects outlast the rollback | cart: stack: a; pay: stack: a | 50 pay release, 60 pay errors, 60 cart errors, 200 pay release, 210 pay fine | pay
-      but not for ever | cart: stack: a; pay: stack: a | 50 pay release, 60 pay errors, 60 cart errors, 210 pay fine, 330 cart errors | cart
-      """)
+          a worker that died harmlessly | web: stack: a; mail: stack: a | 60 mail down, 420 web errors | web mail
+          also beside an equal | cart: stack: a; mail: stack: a | 60 mail down, 420 cart errors | cart mail
+          one that hurt at once | cart: stack: a; mail: stack: a | 60 mail down, 90 cart errors | mail
+          failures that outlast a repair | web: stack: a; pay: stack: a | 60 pay errors, 60 web errors, 120 pay fine | pay
+          but not those that begin after it | web: stack: a; pay: stack: a | 60 pay errors, 120 pay fine, 120 web errors | web
+          nor after errors of an equal | cart: stack: a; pay: stack: a | 60 pay errors, 120 pay fine, 120 cart errors | cart
+          the machine of a callee | web: stack: a, depends-on: { hosts: maybe }; pay: stack: a; hosts: machines: true | 60 pay full, 60 web errors | hosts
+          the machine of a stranger | web: stack: a, depends-on: { hosts: maybe }; pay: stack: b; hosts: machines: true | 60 pay full, 60 web errors | hosts web
+          no way around `none` | web: stack: a, depends-on: { db: none }; pay: stack: a; db: stack: a | 60 db errors, 60 web errors | web db
+          nor through a shared service | web: stack: a; auth: stack: all; db: stack: b | 60 db errors, 60 web errors | web db
+          a dead proxy takes the traffic away | lb: stack: a, init: { kind: proxy }; busy: stack: a | 60 lb down, 90 busy quiet | lb
+          but not in another stack | lb: stack: a, init: { kind: proxy }; busy: stack: b | 60 lb down, 90 busy quiet | lb busy
+          the only restart | cart: stack: a; pay: stack: a | 50 pay restart, 60 pay errors, 90 cart errors | pay
+          the only release | cart: stack: a; pay: stack: a; tax: stack: a | 50 pay release, 60 pay errors, 60 cart errors, 60 tax errors | pay
+          evidence before names | web: stack: a; pay: stack: a | 50 web restart, 60 pay errors, 60 web errors | web
+          an old fault whose requests still fail | web: stack: a; pay: stack: a | 60 pay errors, 900 web errors | pay
+          but not an old fault of a store | web: stack: a; db: stack: a | 60 db errors, 900 web errors | web db
+          two restarts | cart: stack: a; pay: stack: a | 50 pay restart, 50 cart restart, 60 pay errors, 60 cart errors | cart pay
+          an old restart | cart: stack: a; pay: stack: a | 50 pay restart, 300 pay errors, 300 cart errors | cart pay
+          a release that worked | cart: stack: a; pay: stack: a | 50 pay release, 300 pay errors, 300 cart errors | cart pay
+          failures far apart | cart: stack: a; pay: stack: a | 50 pay restart, 60 pay errors, 300 cart errors | cart pay
+          a restart in another stack | cart: stack: a; pay: stack: b | 50 pay restart, 60 pay errors, 60 cart errors | cart pay
+          a restart of a listed caller | cart: stack: a, depends-on: { pay: maybe }; pay: stack: a | 50 cart restart, 60 pay errors, 60 cart errors | pay
+          a restart that is ruled out | cart: stack: a, depends-on: { pay: none }; pay: stack: a, depends-on: { cart: none } | 50 pay restart, 60 pay errors, 60 cart errors | cart pay
+          a store that names its exporter | cart: stack: a; db: stack: a, needs: { exporter: its own } | 60 db errors, 60 cart errors | db
+              a dead store before a restart | cart: stack: a; pay: stack: a; db: stack: a | 50 pay restart, 60 db down, 60 pay errors, 60 cart errors | db
+          effects outlast the rollback | cart: stack: a; pay: stack: a | 50 pay release, 60 pay errors, 60 cart errors, 200 pay release, 210 pay fine | pay
+          but not for ever | cart: stack: a; pay: stack: a | 50 pay release, 60 pay errors, 60 cart errors, 210 pay fine, 330 cart errors | cart
+          """)
   void watch_findsTheCauses(String name, String components, String events, String causes) {
     assertThat(play(components, events).rootCauses())
         .extracting(RootCause::id)
@@ -178,19 +178,17 @@ class StackCausesTest {
 
   private static List<String> blame(List<ClusterStatus> rounds) {
     return rounds.stream()
-        .flatMap(
-            status ->
-                status.components().stream()
-                    .filter(one -> one.role() != Role.FINE)
-                    .map(
-                        one ->
-                            "%s %s %s %s %s"
-                                .formatted(
-                                    status.at(),
-                                    one,
-                                    one.role(),
-                                    one.explainedBy(),
-                                    one.isExplainedByGuess())))
+        .flatMap(status ->
+            status.components().stream()
+                .filter(one -> one.role() != Role.FINE)
+                .map(one ->
+                    "%s %s %s %s %s"
+                        .formatted(
+                            status.at(),
+                            one,
+                            one.role(),
+                            one.explainedBy(),
+                            one.isExplainedByGuess())))
         .toList();
   }
 

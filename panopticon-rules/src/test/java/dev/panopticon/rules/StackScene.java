@@ -60,11 +60,11 @@ final class StackScene implements SampleSource {
               ? "  hosts: { %s, checks: { disk: { query: full, healthy: value == 0, combine: worst } } }\n"
                   .formatted(parts[1])
               : """
-              %1$s: { %2$s, jobs: %1$s,
-                changes: { restart: 'started{job="%1$s"}', version: 'build{job="%1$s"}' },
-                checks: { errors: {
-                  query: 'rate(errors{job="%1$s"}[2m])', healthy: value == 0, idle: value < 0, symptom: %3$s }%4$s } }
-            """
+                %1$s: { %2$s, jobs: %1$s,
+                  changes: { restart: 'started{job="%1$s"}', version: 'build{job="%1$s"}' },
+                  checks: { errors: {
+                    query: 'rate(errors{job="%1$s"}[2m])', healthy: value == 0, idle: value < 0, symptom: %3$s }%4$s } }
+              """
                   .formatted(
                       parts[0],
                       parts[1],

@@ -137,18 +137,18 @@ class StacksTest {
         new RuleFolder(folder)
             .cluster(
                 """
-     components:
-       hosts:
-         machines: true
-         voters: 2
-         checks: { disk: { query: full, healthy: value == 0, combine: worst } }
-       shop:
-         stack: a
-         jobs: shop
-         voters: 1
-         depends-on: { hosts: maybe }
-         checks: { routes: { query: errors, by: route, healthy: value == 0, symptom: true } }
-     """)
+                components:
+                  hosts:
+                    machines: true
+                    voters: 2
+                    checks: { disk: { query: full, healthy: value == 0, combine: worst } }
+                  shop:
+                    stack: a
+                    jobs: shop
+                    voters: 1
+                    depends-on: { hosts: maybe }
+                    checks: { routes: { query: errors, by: route, healthy: value == 0, symptom: true } }
+                """)
             .load();
     List<Sample> samples = new ArrayList<>();
     samples.add(
@@ -174,11 +174,11 @@ class StacksTest {
         new RuleFolder(folder)
             .cluster(
                 """
-     components:
-       pods:
-         runbook: "First: `kubectl logs -n NAMESPACE POD` for that POD."
-         checks: { crashes: { query: crashes, by: [namespace, pod], voters: 1, healthy: value == 0 } }
-     """)
+                components:
+                  pods:
+                    runbook: "First: `kubectl logs -n NAMESPACE POD` for that POD."
+                    checks: { crashes: { query: crashes, by: [namespace, pod], voters: 1, healthy: value == 0 } }
+                """)
             .load();
     Sample crash =
         new Sample(
@@ -208,24 +208,21 @@ class StacksTest {
             .load();
 
     assertThat(List.of(2.9, 3.1))
-        .map(
-            seconds -> {
-              Sample wait =
-                  new Sample(
-                      Labels.of("wait", "site", "wiki", "instance", "a"),
-                      seconds,
-                      NOW.toEpochMilli());
-              return cluster
-                  .evaluate(RecordedSamples.of(List.of(wait), NOW))
-                  .component("wiki")
-                  .orElseThrow()
-                  .checks()
-                  .stream()
-                  .filter(one -> one.check().id().equals("edge-slow"))
-                  .findFirst()
-                  .orElseThrow()
-                  .rating();
-            })
+        .map(seconds -> {
+          Sample wait =
+              new Sample(
+                  Labels.of("wait", "site", "wiki", "instance", "a"), seconds, NOW.toEpochMilli());
+          return cluster
+              .evaluate(RecordedSamples.of(List.of(wait), NOW))
+              .component("wiki")
+              .orElseThrow()
+              .checks()
+              .stream()
+              .filter(one -> one.check().id().equals("edge-slow"))
+              .findFirst()
+              .orElseThrow()
+              .rating();
+        })
         .containsExactly(Rating.HEALTHY, Rating.WARNING);
   }
 

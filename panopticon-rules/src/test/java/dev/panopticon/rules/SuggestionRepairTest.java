@@ -48,10 +48,9 @@ class SuggestionRepairTest {
 
     assertThat(left)
         .as("after the repair of %s", problem)
-        .noneMatch(
-            other ->
-                other.place().toString().equals(problem.place().toString())
-                    && other.code() == problem.code());
+        .noneMatch(other ->
+            other.place().toString().equals(problem.place().toString())
+                && other.code() == problem.code());
   }
 
   /** Writes what a suggestion says into its file. */

@@ -138,12 +138,12 @@ class TimesInRulesTest {
   void parameter_withAWeekAsItsDefault_isStillText() {
     String rules =
         """
-      panopticon: 1
-      component: part
-      parameters: { range: { default: 1w } }
-      by: whole-cluster
-      checks: { only: { query: 'jobs{range="${range}"}', healthy: value > 0 } }
-      """;
+        panopticon: 1
+        component: part
+        parameters: { range: { default: 1w } }
+        by: whole-cluster
+        checks: { only: { query: 'jobs{range="${range}"}', healthy: value > 0 } }
+        """;
 
     assertThat(RuleFiles.parse("part.yaml", rules, Map.of()).queries())
         .asString()

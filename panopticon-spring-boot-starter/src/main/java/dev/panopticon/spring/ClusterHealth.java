@@ -131,10 +131,8 @@ final class ClusterHealth {
   private static List<String> summary(ClusterStatus status) {
     Stream<String> causes =
         status.causes().stream()
-            .flatMap(
-                cause ->
-                    Stream.of(
-                        cause.sentence(), cause.change(), cause.firstStep(), cause.effects()));
+            .flatMap(cause ->
+                Stream.of(cause.sentence(), cause.change(), cause.firstStep(), cause.effects()));
     return Stream.concat(Stream.of(StatusSummary.of(status).users()), causes)
         .filter(line -> !line.isEmpty())
         .toList();

@@ -69,11 +69,10 @@ final class IncidentEvents {
     if (!added.contains(key)) {
       watch
           .get()
-          .onIncident(
-              event -> {
-                requireOpen();
-                listener.accept(new PayloadApplicationEvent<>(context, event));
-              });
+          .onIncident(event -> {
+            requireOpen();
+            listener.accept(new PayloadApplicationEvent<>(context, event));
+          });
       added.add(key);
     }
   }

@@ -115,11 +115,10 @@ public final class PanopticonAutoConfiguration {
         .onCause(WatchLog::cause)
         .onCause(events::publish)
         .onIncident(events.incidents()::addListeners)
-        .onProblem(
-            problem -> {
-              WatchLog.problem(problem);
-              meters.ifPresent(ClusterMeters::countProblem);
-            });
+        .onProblem(problem -> {
+          WatchLog.problem(problem);
+          meters.ifPresent(ClusterMeters::countProblem);
+        });
     meters.ifPresent(shown -> panopticon.onRound(shown::show));
     alerts.ifPresent(panopticon::onRound);
     customizers.orderedStream().forEach(customizer -> customizer.customize(panopticon));

@@ -33,11 +33,10 @@ class ClusterMetersTest {
 
   private List<String> shown(String name) {
     return registry.find(name).gauges().stream()
-        .map(
-            gauge ->
-                gauge.getId().getTags().stream().map(Tag::getValue).collect(Collectors.joining(" "))
-                    + " "
-                    + (int) gauge.value())
+        .map(gauge ->
+            gauge.getId().getTags().stream().map(Tag::getValue).collect(Collectors.joining(" "))
+                + " "
+                + (int) gauge.value())
         .sorted()
         .toList();
   }

@@ -131,10 +131,8 @@ class HostApplicationTest {
         .extracting(transition -> transition.now().rating())
         .containsExactly(CRITICAL, HEALTHY, CRITICAL);
     Polling.await()
-        .untilAsserted(
-            () ->
-                assertThat(context.getBean(Host.class).causes)
-                    .hasToString("[BEGAN, ENDED, BEGAN]"));
+        .untilAsserted(() ->
+            assertThat(context.getBean(Host.class).causes).hasToString("[BEGAN, ENDED, BEGAN]"));
   }
 
   private Slow recoverDuringStartup(Watch watch) {

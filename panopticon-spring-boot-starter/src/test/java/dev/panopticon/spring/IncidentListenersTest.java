@@ -116,10 +116,9 @@ class IncidentListenersTest {
     play(watch, 3, "db");
     watch
         .tracker()
-        .change(
-            state ->
-                state.acknowledgedIncident(
-                    state.incidents().get(0).id(), "Ann", NOON.plus(Duration.ofMinutes(30))));
+        .change(state ->
+            state.acknowledgedIncident(
+                state.incidents().get(0).id(), "Ann", NOON.plus(Duration.ofMinutes(30))));
     play(watch, 9, "db");
     play(watch, 8, "db mail");
     play(watch, 12, "db");

@@ -163,13 +163,12 @@ class StarterTest {
                 "management.endpoint.health.show-components=always",
                 "management.endpoint.health.probes.enabled=true",
                 "panopticon.interval=100ms")
-            .initializers(
-                (GenericApplicationContext beans) -> {
-                  beans.registerBean(SampleSource.class, () -> queries -> samples().fetch(queries));
-                  for (int i = 0; i < clusterBeans; i++) {
-                    beans.registerBean("cluster" + i, Cluster.class, () -> SHOP);
-                  }
-                })
+            .initializers((GenericApplicationContext beans) -> {
+              beans.registerBean(SampleSource.class, () -> queries -> samples().fetch(queries));
+              for (int i = 0; i < clusterBeans; i++) {
+                beans.registerBean("cluster" + i, Cluster.class, () -> SHOP);
+              }
+            })
             .run(arguments);
   }
 

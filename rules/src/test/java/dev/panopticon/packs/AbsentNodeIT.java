@@ -120,7 +120,8 @@ class AbsentNodeIT {
             vault.yaml v1: autopilot, one-active, tolerance
             windows-host.yaml w1: disks
             zookeeper-exporter.yaml z1: followers, one-leader
-            zookeeper.yaml z1: followers, one-leader""");
+            zookeeper.yaml z1: followers, one-leader\
+            """);
   }
 
   /** Returns a line for each node of each pack whose absence troubles a check. */

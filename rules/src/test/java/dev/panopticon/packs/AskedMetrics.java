@@ -42,12 +42,11 @@ final class AskedMetrics {
     AskedMetrics asked = new AskedMetrics();
     pack.map("checks").values().stream()
         .flatMap(check -> series((Map<?, ?>) check))
-        .forEach(
-            one ->
-                asked
-                    .labels
-                    .computeIfAbsent(one.name(), name -> new LinkedHashSet<>())
-                    .add(one.labels()));
+        .forEach(one ->
+            asked
+                .labels
+                .computeIfAbsent(one.name(), name -> new LinkedHashSet<>())
+                .add(one.labels()));
     return asked;
   }
 

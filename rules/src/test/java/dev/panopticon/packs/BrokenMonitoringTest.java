@@ -53,10 +53,9 @@ class BrokenMonitoringTest {
   static Stream<Pack> systems() {
     return Pack.all().stream()
         .filter(pack -> pack.keys().containsKey("jobs") && !pack.keys().containsKey("each"))
-        .filter(
-            pack ->
-                !pack.file().endsWith("-trends.yaml")
-                    && !Pack.map(pack.keys(), "init").containsKey("adds-to"));
+        .filter(pack ->
+            !pack.file().endsWith("-trends.yaml")
+                && !Pack.map(pack.keys(), "init").containsKey("adds-to"));
   }
 
   @ParameterizedTest
@@ -67,10 +66,8 @@ class BrokenMonitoringTest {
         cluster.component("it").orElseThrow().checks().stream()
             .filter(Check::isUp)
             .map(check -> check.queries().get(0).text())
-            .map(
-                up ->
-                    up.replace("=~", "=")
-                        .replace("}", ",instance='a:1',namespace='n',pod='p'} 0\n"))
+            .map(up ->
+                up.replace("=~", "=").replace("}", ",instance='a:1',namespace='n',pod='p'} 0\n"))
             .distinct()
             .collect(Collectors.joining());
     Rating unproved = rating(cluster, down + WEB.formatted(0), /* isReady= */ false);
@@ -116,14 +113,13 @@ class BrokenMonitoringTest {
   private static Cluster cluster(Pack pack, String impact) {
     Map<String, Object> values = new HashMap<>();
     Pack.map(pack.keys(), "parameters")
-        .forEach(
-            (name, value) -> {
-              if (value instanceof Map<?, ?> keys
-                  && !keys.containsKey("default")
-                  && !Pack.map(pack.keys(), "with").containsKey(name)) {
-                values.put(name.toString(), "text".equals(keys.get("type")) ? "a" : 1);
-              }
-            });
+        .forEach((name, value) -> {
+          if (value instanceof Map<?, ?> keys
+              && !keys.containsKey("default")
+              && !Pack.map(pack.keys(), "with").containsKey(name)) {
+            values.put(name.toString(), "text".equals(keys.get("type")) ? "a" : 1);
+          }
+        });
     return RuleFiles.parse("shop.yaml", CLUSTER.formatted(pack.file(), impact), values);
   }
 

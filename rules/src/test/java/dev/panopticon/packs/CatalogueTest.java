@@ -101,11 +101,10 @@ class CatalogueTest {
       assertThat(pack.map("needs").keySet()).map(Object::toString).contains("exporter", "versions");
     }
     pack.map("parameters")
-        .forEach(
-            (name, parameter) ->
-                assertThat((Map<?, ?>) parameter)
-                    .as("%s", name)
-                    .matches(p -> p.containsKey("description")));
+        .forEach((name, parameter) ->
+            assertThat((Map<?, ?>) parameter)
+                .as("%s", name)
+                .matches(p -> p.containsKey("description")));
   }
 
   @ParameterizedTest

@@ -74,29 +74,27 @@ final class CatalogueText {
 
   private static String edges(Pack pack) {
     return pack.map("depends-on").entrySet().stream()
-        .map(
-            edge ->
-                pack.map("roles").containsKey(edge.getKey())
-                    ? "the role `%s` (%s)".formatted(edge.getKey(), edge.getValue())
-                    : "`%s` (%s)".formatted(edge.getKey(), edge.getValue()))
+        .map(edge ->
+            pack.map("roles").containsKey(edge.getKey())
+                ? "the role `%s` (%s)".formatted(edge.getKey(), edge.getValue())
+                : "`%s` (%s)".formatted(edge.getKey(), edge.getValue()))
         .collect(Collectors.joining(", "));
   }
 
   private static String parameters(Pack pack) {
     List<String> rows = new ArrayList<>();
     pack.map("parameters")
-        .forEach(
-            (name, value) -> {
-              Map<?, ?> parameter = (Map<?, ?>) value;
-              rows.add(
-                  "| `%s` | %s | %s |\n"
-                      .formatted(
-                          name,
-                          parameter.containsKey("default")
-                              ? cell(Pack.text(parameter, "default"))
-                              : "must be given",
-                          cell(Pack.text(parameter, "description") + bounds(parameter))));
-            });
+        .forEach((name, value) -> {
+          Map<?, ?> parameter = (Map<?, ?>) value;
+          rows.add(
+              "| `%s` | %s | %s |\n"
+                  .formatted(
+                      name,
+                      parameter.containsKey("default")
+                          ? cell(Pack.text(parameter, "default"))
+                          : "must be given",
+                      cell(Pack.text(parameter, "description") + bounds(parameter))));
+        });
     return rows.isEmpty()
         ? ""
         : "\n| parameter | default | what it is |\n|---|---|---|\n" + String.join("", rows);
@@ -117,19 +115,17 @@ final class CatalogueText {
     List<String> rows = new ArrayList<>();
     AskedMetrics asked = AskedMetrics.of(pack);
     List<?> jobs = Pack.list(pack.keys().get("jobs"));
-    jobs.forEach(
-        job ->
-            rows.add(
-                "| `%s` | Scrapes of job %s | `up` |\n"
-                    .formatted(jobs.size() > 1 ? "up-" + job : "up", job)));
+    jobs.forEach(job ->
+        rows.add(
+            "| `%s` | Scrapes of job %s | `up` |\n"
+                .formatted(jobs.size() > 1 ? "up-" + job : "up", job)));
     pack.map("checks")
-        .forEach(
-            (id, value) -> {
-              Map<?, ?> check = (Map<?, ?>) value;
-              rows.add(
-                  "| `%s` | %s | %s |\n"
-                      .formatted(id, cell(Pack.text(check, "title")), asked.names(check)));
-            });
+        .forEach((id, value) -> {
+          Map<?, ?> check = (Map<?, ?>) value;
+          rows.add(
+              "| `%s` | %s | %s |\n"
+                  .formatted(id, cell(Pack.text(check, "title")), asked.names(check)));
+        });
     return rows.isEmpty()
         ? ""
         : "\n| check | what it rates | asks |\n|---|---|---|\n" + String.join("", rows);

@@ -46,12 +46,12 @@ class CopiedPacksTest {
         Files.writeString(
             folder.resolve("cluster.yaml"),
             """
-        panopticon: 1
-        cluster: site
-        host-label: machine
-        where: { namespace: shop, pod: "cart-*" }
-        include: %s
-        """
+            panopticon: 1
+            cluster: site
+            host-label: machine
+            where: { namespace: shop, pod: "cart-*" }
+            include: %s
+            """
                 .formatted(file));
     return Discoveries.loader(new Problems())
         .load(cluster, pack.required(3))
@@ -127,12 +127,12 @@ class CopiedPacksTest {
       delimiter = '|',
       textBlock =
           """
-      sum by (instance) (a)                                       | host     | true
-      sum by (instance) (a{job="${job}"})                         | instance | true
-      a / on (instance) b                                         | instance | false
-      a / on (instance) group_left b                              | host     | false
-      a{job="${job}"} * on (instance) group_left (machine) b_info | host     | false
-      """)
+          sum by (instance) (a)                                       | host     | true
+          sum by (instance) (a{job="${job}"})                         | instance | true
+          a / on (instance) b                                         | instance | false
+          a / on (instance) group_left b                              | host     | false
+          a{job="${job}"} * on (instance) group_left (machine) b_info | host     | false
+          """)
   void queryOfATeam_getsTheHostLabel_unlessItMayRelyOnItsSite(
       String query, String by, boolean isAdapted) throws IOException {
     Files.writeString(

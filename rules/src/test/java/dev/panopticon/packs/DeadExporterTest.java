@@ -99,10 +99,9 @@ class DeadExporterTest {
     String job = connection.replace("_up", "");
     String samples =
         IntStream.rangeClosed(1, 3)
-            .mapToObj(
-                node ->
-                    "up{job=\"%s\",instance=\"n%2$d\"} 1\n%3$s{instance=\"n%2$d\"} 1\n"
-                        .formatted(job, node, connection))
+            .mapToObj(node ->
+                "up{job=\"%s\",instance=\"n%2$d\"} 1\n%3$s{instance=\"n%2$d\"} 1\n"
+                    .formatted(job, node, connection))
             .collect(Collectors.joining());
     Store store = new Store(cluster(pack, Map.of("nodes", 3)), SampleText.parse(samples));
 

@@ -38,15 +38,15 @@ class EverydayEditsTest {
   private static final String HOSTS =
       START
           + """
-      ignored-jobs: []
-      warn-unrated-jobs: paging
-      components:
-        hosts:
-          extends: classpath:linux-host.yaml
-          with: { hosts: 3 }
-          voters: %s
-          %s
-      """;
+          ignored-jobs: []
+          warn-unrated-jobs: paging
+          components:
+            hosts:
+              extends: classpath:linux-host.yaml
+              with: { hosts: 3 }
+              voters: %s
+              %s
+          """;
 
   private static final String DISKS =
       """
@@ -208,12 +208,12 @@ class EverydayEditsTest {
         load(
             START
                 + """
-        components:
-          agents:
-            extends: classpath:kubernetes-daemon-set.yaml
-            with: { daemon_sets: [agent], daemon_set_job: agent }
-            except: { instance: db3 }
-        """);
+                components:
+                  agents:
+                    extends: classpath:kubernetes-daemon-set.yaml
+                    with: { daemon_sets: [agent], daemon_set_job: agent }
+                    except: { instance: db3 }
+                """);
 
     assertThat(cluster.components().get(0).checks())
         .filteredOn(one -> one.queries().get(0).text().contains("db3"))
@@ -291,10 +291,10 @@ class EverydayEditsTest {
         load(
             START
                 + """
-        components:
-          probes: { extends: classpath:blackbox.yaml, with: { probe_targets: 2 }, labels: { team: %s } }
-          wiki: { jobs: wiki, voters: 1, pages: false, behind: { probes: { instance: wiki } }, labels: { team: docs } }
-        """
+                components:
+                  probes: { extends: classpath:blackbox.yaml, with: { probe_targets: 2 }, labels: { team: %s } }
+                  wiki: { jobs: wiki, voters: 1, pages: false, behind: { probes: { instance: wiki } }, labels: { team: docs } }
+                """
                     .formatted(team));
     String healthy =
         """
@@ -339,9 +339,9 @@ class EverydayEditsTest {
         load(
             START
                 + """
-        include: [{ file: classpath:linux-host.yaml, as: hosts, with: { hosts: 3 } }]
-        override: { hosts: { pages: false, except: { instance: db3 } } }
-        """);
+                include: [{ file: classpath:linux-host.yaml, as: hosts, with: { hosts: 3 } }]
+                override: { hosts: { pages: false, except: { instance: db3 } } }
+                """);
 
     assertThat(cluster.component("hosts").orElseThrow().pages()).isFalse();
     assertThat(rating(cluster.evaluate(samples(DISKS + DOWN, 0)), "up")).isEqualTo(Rating.HEALTHY);

@@ -56,12 +56,11 @@ class ExportSizeTest {
 
   private static boolean hasUnnamedJoin(Pack pack) {
     return pack.map("checks").values().stream()
-        .anyMatch(
-            value ->
-                value instanceof Map<?, ?> check
-                    && Pack.map(check, "queries").size() > 1
-                    && !check.containsKey("join-on")
-                    && !check.containsKey("fold"));
+        .anyMatch(value ->
+            value instanceof Map<?, ?> check
+                && Pack.map(check, "queries").size() > 1
+                && !check.containsKey("join-on")
+                && !check.containsKey("fold"));
   }
 
   /** Returns the ids of the checks with a rule for raw samples. A family gets one member. */

@@ -18,10 +18,9 @@ class KnownOutagesTest {
   void page_namesOnlyShippedChecks() throws IOException {
     List<String> shipped =
         Pack.all().stream()
-            .flatMap(
-                pack ->
-                    pack.map("checks").keySet().stream()
-                        .map(id -> pack.file().replace(".yaml", "/" + id)))
+            .flatMap(pack ->
+                pack.map("checks").keySet().stream()
+                    .map(id -> pack.file().replace(".yaml", "/" + id)))
             .toList();
 
     assertThat(CHECK.matcher(Files.readString(PAGE)).results().map(id -> id.group(1)))
@@ -33,11 +32,10 @@ class KnownOutagesTest {
   void page_hasACheckForThreeOutagesOfTwentySystems() throws IOException {
     assertThat(rows())
         .hasSize(20)
-        .allSatisfy(
-            row ->
-                assertThat(row.split("<br>", -1))
-                    .hasSizeGreaterThanOrEqualTo(3)
-                    .allMatch(CHECK.asPredicate()));
+        .allSatisfy(row ->
+            assertThat(row.split("<br>", -1))
+                .hasSizeGreaterThanOrEqualTo(3)
+                .allMatch(CHECK.asPredicate()));
   }
 
   private static List<String> rows() throws IOException {

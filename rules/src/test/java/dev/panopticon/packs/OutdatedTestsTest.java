@@ -171,10 +171,10 @@ class OutdatedTestsTest {
   void test_thatAnswersByName_knowsRequestChecks() throws IOException {
     String test =
         """
-    samples: up 1
-    answer: { shop/restarts: 'restarts{instance="a"} 0' }
-    expect: { traefik-trends/errors: unknown }
-    """;
+        samples: up 1
+        answer: { shop/restarts: 'restarts{instance="a"} 0' }
+        expect: { traefik-trends/errors: unknown }
+        """;
 
     assertThat(outcome(run("traefik-trends", test))).isEqualTo("failed");
   }
@@ -191,19 +191,19 @@ class OutdatedTestsTest {
         run(
             "coredns-trends",
             """
-    parameters: { coredns_instances: 1 }
-    samples: |
-      up{job="kube-dns",instance="a"} 1
-      coredns_build_info{job="kube-dns",instance="a"} 1
-    traffic: { coredns-trends: 9 a second }
-    answer:
-      coredns-trends/latency/answers: 'all{instance="a"} 9'
-      coredns-trends/latency/fast: 'quick{instance="a"} 9'
-      coredns-trends/panics/panics: 'none{instance="a"} 0'
-      coredns-trends/reload/failed: 'none{instance="a"} 0'
-      coredns-trends/reload/earlier: 'none{instance="a"} 0'
-    expect: { %s }
-    """
+            parameters: { coredns_instances: 1 }
+            samples: |
+              up{job="kube-dns",instance="a"} 1
+              coredns_build_info{job="kube-dns",instance="a"} 1
+            traffic: { coredns-trends: 9 a second }
+            answer:
+              coredns-trends/latency/answers: 'all{instance="a"} 9'
+              coredns-trends/latency/fast: 'quick{instance="a"} 9'
+              coredns-trends/panics/panics: 'none{instance="a"} 0'
+              coredns-trends/reload/failed: 'none{instance="a"} 0'
+              coredns-trends/reload/earlier: 'none{instance="a"} 0'
+            expect: { %s }
+            """
                 .formatted(expected));
 
     assertThat(outcome(result)).as(result.details()).isEqualTo(outcome);
@@ -216,12 +216,12 @@ class OutdatedTestsTest {
         Files.writeString(
             folder.resolve("cluster.yaml"),
             """
-    panopticon: 1
-    cluster: team
-    include: classpath:kubernetes-workloads.yaml
-    override:
-      kubernetes-workloads/deployments: { warning: available > 1%s }
-    """
+            panopticon: 1
+            cluster: team
+            include: classpath:kubernetes-workloads.yaml
+            override:
+              kubernetes-workloads/deployments: { warning: available > 1%s }
+            """
                 .formatted(suppression));
 
     assertThat(RuleFiles.lint(file, Map.of(), LocalDate.EPOCH)).isEmpty();

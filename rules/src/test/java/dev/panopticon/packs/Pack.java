@@ -55,14 +55,13 @@ record Pack(String file, Map<?, ?> keys) {
 
   private static Map<?, ?> merge(Map<?, ?> base, Map<?, ?> changes) {
     Map<Object, Object> all = new LinkedHashMap<>(base);
-    changes.forEach(
-        (key, value) ->
-            all.compute(
-                key,
-                (same, old) ->
-                    old instanceof Map<?, ?> before && value instanceof Map<?, ?> after
-                        ? merge(before, after)
-                        : value));
+    changes.forEach((key, value) ->
+        all.compute(
+            key,
+            (same, old) ->
+                old instanceof Map<?, ?> before && value instanceof Map<?, ?> after
+                    ? merge(before, after)
+                    : value));
     return all;
   }
 

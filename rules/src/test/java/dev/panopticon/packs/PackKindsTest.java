@@ -37,12 +37,12 @@ class PackKindsTest {
       String first, String second, int guesses, @TempDir Path folder) throws IOException {
     String rules =
         """
-    panopticon: 1
-    cluster: site
-    components:
-      web: { stack: a, jobs: web, voters: 1, init: { kind: service } }
-      other: { stack: a, extends: [classpath:%s.yaml, classpath:%s.yaml], with: { %s: 3 } }
-    """
+        panopticon: 1
+        cluster: site
+        components:
+          web: { stack: a, jobs: web, voters: 1, init: { kind: service } }
+          other: { stack: a, extends: [classpath:%s.yaml, classpath:%s.yaml], with: { %s: 3 } }
+        """
             .formatted(first, second, first.equals("etcd") ? "etcd_members" : "redis_servers");
 
     Cluster cluster = RuleFiles.load(Files.writeString(folder.resolve("cluster.yaml"), rules));
@@ -61,11 +61,11 @@ class PackKindsTest {
             .replace("component: etcd", "component: " + id));
     String rules =
         """
-    panopticon: 1
-    cluster: site
-    components:
-      other: { stack: a, extends: copy.yaml, with: { etcd_members: 3 } }
-    """;
+        panopticon: 1
+        cluster: site
+        components:
+          other: { stack: a, extends: copy.yaml, with: { etcd_members: 3 } }
+        """;
 
     Cluster cluster = RuleFiles.load(Files.writeString(folder.resolve("cluster.yaml"), rules));
 

@@ -45,14 +45,14 @@ class PassedParametersTest {
       delimiter = '|',
       textBlock =
           """
-      classpath:http-service.yaml, classpath:service.yaml | http_errors_warning: 5%, service_errors_warning: 80% | 0.05 | 0.8
-      classpath:service.yaml, classpath:http-service.yaml | http_errors_warning: 5%, service_errors_warning: 80% | 0.8  | 0.05
-      classpath:http-service.yaml, classpath:service.yaml | http_errors_warning: 70%                             | 0.7  | 0.05
-      classpath:http-service.yaml, classpath:jvm-service-trends.yaml | service_instances: 1, service_errors_warning: 9% | 0.05 | 0.09
-      limit-60.yaml, limit-2.yaml                         | http_latency: 2                                      | 0.6  | 0.02
-      limit-60.yaml, limit-2.yaml                         | http_errors_warning: 10%                             | 0.1  | 0.1
-      limit-60.yaml, classpath:http-service.yaml          | http_latency: 2                                      | 0.6  | 0.05
-      """)
+          classpath:http-service.yaml, classpath:service.yaml | http_errors_warning: 5%, service_errors_warning: 80% | 0.05 | 0.8
+          classpath:service.yaml, classpath:http-service.yaml | http_errors_warning: 5%, service_errors_warning: 80% | 0.8  | 0.05
+          classpath:http-service.yaml, classpath:service.yaml | http_errors_warning: 70%                             | 0.7  | 0.05
+          classpath:http-service.yaml, classpath:jvm-service-trends.yaml | service_instances: 1, service_errors_warning: 9% | 0.05 | 0.09
+          limit-60.yaml, limit-2.yaml                         | http_latency: 2                                      | 0.6  | 0.02
+          limit-60.yaml, limit-2.yaml                         | http_errors_warning: 10%                             | 0.1  | 0.1
+          limit-60.yaml, classpath:http-service.yaml          | http_latency: 2                                      | 0.6  | 0.05
+          """)
   void twoPacks_keepTheirOwnLimits(String packs, String with, double first, double second)
       throws IOException {
     List<Check> checks = load("", packs, with, "");
@@ -110,13 +110,13 @@ class PassedParametersTest {
         Files.writeString(
             folder.resolve("cluster.yaml"),
             """
-    panopticon: 1
-    cluster: site
-    components:
-      shop:
-        extends: classpath:http-service.yaml
-        with: { http_job: shop, http_instances: 1, http_latency: 1, service_latency: 9 }
-    """);
+            panopticon: 1
+            cluster: site
+            components:
+              shop:
+                extends: classpath:http-service.yaml
+                with: { http_job: shop, http_instances: 1, http_latency: 1, service_latency: 9 }
+            """);
 
     assertThat(RuleFiles.lint(file, Map.of(), LocalDate.EPOCH))
         .filteredOn(problem -> problem.message().contains("'http_latency' is not used"))
@@ -130,15 +130,15 @@ class PassedParametersTest {
         Files.writeString(
             folder.resolve("cluster.yaml"),
             """
-        panopticon: 1
-        cluster: site
-        %s
-        components:
-          shop:
-            extends: [%s]
-            with: { http_job: shop, http_instances: 1, %s }
+            panopticon: 1
+            cluster: site
             %s
-        """
+            components:
+              shop:
+                extends: [%s]
+                with: { http_job: shop, http_instances: 1, %s }
+                %s
+            """
                 .formatted(top, packs, with, rest));
     assertThat(RuleFiles.lint(file, Map.of(), LocalDate.EPOCH))
         .noneMatch(problem -> problem.code() == Code.UNUSED_PARAMETER);

@@ -55,11 +55,10 @@ class ReleasedRuleTestsIT {
     Map<String, String> newest = new HashMap<>();
     files.keySet().forEach(name -> newest.put(name.split("/", 2)[1], name));
     return files.entrySet().stream()
-        .filter(
-            file ->
-                IS_RECORDING
-                    || newest.containsValue(file.getKey())
-                    || TestSize.includes(file.getKey(), 8))
+        .filter(file ->
+            IS_RECORDING
+                || newest.containsValue(file.getKey())
+                || TestSize.includes(file.getKey(), 8))
         .map(file -> dynamicTest(file.getKey(), () -> run(file.getKey(), file.getValue())));
   }
 
@@ -79,10 +78,9 @@ class ReleasedRuleTestsIT {
     List<TestResult> failing = results.stream().filter(result -> !result.isPassed()).toList();
 
     assertThat(failing.stream().map(result -> name + ": " + result.test().name()))
-        .as(
-            () ->
-                "list each corrected verdict in released/corrected-tests.txt, with the reason:\n"
-                    + String.join("\n", failing.stream().map(TestResult::details).toList()))
+        .as(() ->
+            "list each corrected verdict in released/corrected-tests.txt, with the reason:\n"
+                + String.join("\n", failing.stream().map(TestResult::details).toList()))
         .containsExactlyInAnyOrderElementsOf(
             corrected().stream().filter(line -> line.startsWith(name + ": ")).toList());
     assertThat(failing).noneMatch(TestResult.Broken.class::isInstance);

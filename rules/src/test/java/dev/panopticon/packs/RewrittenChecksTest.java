@@ -49,20 +49,20 @@ class RewrittenChecksTest {
       quoteCharacter = '^',
       textBlock =
           """
-      linux-host; bonds; query: node_bonding_active, healthy: value >= 2; CRITICAL; rename it
-      linux-host; bonds; queries: { active: node_bonding_active, all: node_bonding_slaves }, healthy: active == all; CRITICAL; rename it
-      linux-host; bonds; queries: { active: node_bonding_active }, healthy: active == links; WARNING;
-      linux-host; bonds; healthy: active >= 1; HEALTHY;
-      linux-host; raid; queries: { required: ~, active: ~, bad: megaraid_degraded }, healthy: bad == 0; HEALTHY;
-      linux-host; raid; healthy: value == 0; HEALTHY;
-      blackbox; certificates; queries: { end: other_expiry }; HEALTHY; `queries: { earliest: "probe_ssl_earliest
-      blackbox; certificates; queries: { end: other_expiry, earliest: other_expiry }; HEALTHY;
-      blackbox; certificates; queries: { success: probe_success }; CRITICAL;
-      blackbox; certificates; warning: value >= 1; CRITICAL;
-      php-fpm; queue; queries: { slow: missing }, healthy: slow < 5, silent: unknown; UNKNOWN; `absent: "-1"`
-      php-fpm; queue; queries: { slow: missing }, healthy: slow < 5, absent: "-1"; HEALTHY;
-      php-fpm; queue; queries: { workers: ~, idle: ~ }, healthy: waiting == 0, warning: ~; HEALTHY;
-      """)
+          linux-host; bonds; query: node_bonding_active, healthy: value >= 2; CRITICAL; rename it
+          linux-host; bonds; queries: { active: node_bonding_active, all: node_bonding_slaves }, healthy: active == all; CRITICAL; rename it
+          linux-host; bonds; queries: { active: node_bonding_active }, healthy: active == links; WARNING;
+          linux-host; bonds; healthy: active >= 1; HEALTHY;
+          linux-host; raid; queries: { required: ~, active: ~, bad: megaraid_degraded }, healthy: bad == 0; HEALTHY;
+          linux-host; raid; healthy: value == 0; HEALTHY;
+          blackbox; certificates; queries: { end: other_expiry }; HEALTHY; `queries: { earliest: "probe_ssl_earliest
+          blackbox; certificates; queries: { end: other_expiry, earliest: other_expiry }; HEALTHY;
+          blackbox; certificates; queries: { success: probe_success }; CRITICAL;
+          blackbox; certificates; warning: value >= 1; CRITICAL;
+          php-fpm; queue; queries: { slow: missing }, healthy: slow < 5, silent: unknown; UNKNOWN; `absent: "-1"`
+          php-fpm; queue; queries: { slow: missing }, healthy: slow < 5, absent: "-1"; HEALTHY;
+          php-fpm; queue; queries: { workers: ~, idle: ~ }, healthy: waiting == 0, warning: ~; HEALTHY;
+          """)
   void check_ofATeam_keepsItsMeaning(
       String pack, String id, String keys, Rating rating, @Nullable String advice)
       throws IOException {
@@ -98,9 +98,8 @@ class RewrittenChecksTest {
             "");
 
     assertThat(RuleFiles.load(file).component("it").orElseThrow().checks())
-        .anyMatch(
-            check ->
-                check.id().equals("bonds") && check.combination() instanceof Combination.Worst);
+        .anyMatch(check ->
+            check.id().equals("bonds") && check.combination() instanceof Combination.Worst);
   }
 
   @Test

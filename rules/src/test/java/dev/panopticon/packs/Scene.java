@@ -129,9 +129,8 @@ final class Scene {
   /** Renames the series as an older exporter calls them. */
   Scene rename(String metric, String older) {
     Map<Labels, Double> renamed = new LinkedHashMap<>();
-    samples.forEach(
-        (labels, value) ->
-            renamed.put(of(metric).test(labels) ? labels.with(Labels.NAME, older) : labels, value));
+    samples.forEach((labels, value) ->
+        renamed.put(of(metric).test(labels) ? labels.with(Labels.NAME, older) : labels, value));
     samples.clear();
     samples.putAll(renamed);
     return this;

@@ -29,15 +29,14 @@ class ShortConditionsTest {
   }
 
   private static void collect(String path, Map<?, ?> keys, List<String> tooLong) {
-    keys.forEach(
-        (key, value) -> {
-          if (value instanceof Map<?, ?> inner && !key.equals("queries")) {
-            collect(path + " " + key, inner, tooLong);
-          } else if (value instanceof String text
-              && CONDITIONS.contains(key.toString())
-              && text.length() > MAX_LENGTH) {
-            tooLong.add("%s %s: %d".formatted(path, key, text.length()));
-          }
-        });
+    keys.forEach((key, value) -> {
+      if (value instanceof Map<?, ?> inner && !key.equals("queries")) {
+        collect(path + " " + key, inner, tooLong);
+      } else if (value instanceof String text
+          && CONDITIONS.contains(key.toString())
+          && text.length() > MAX_LENGTH) {
+        tooLong.add("%s %s: %d".formatted(path, key, text.length()));
+      }
+    });
   }
 }

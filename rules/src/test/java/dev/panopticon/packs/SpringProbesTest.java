@@ -23,14 +23,10 @@ class SpringProbesTest {
   void requestsAndTraffic_leaveOutTheSameProbes(String path, boolean isProbe) {
     List<String> patterns =
         Pack.all().stream()
-            .filter(
-                pack ->
-                    List.of("spring-services.yaml", "jvm-service-trends.yaml")
-                        .contains(pack.file()))
-            .flatMap(
-                pack ->
-                    Stream.of("requests", "traffic")
-                        .map(id -> pack.map("checks").get(id).toString()))
+            .filter(pack ->
+                List.of("spring-services.yaml", "jvm-service-trends.yaml").contains(pack.file()))
+            .flatMap(pack ->
+                Stream.of("requests", "traffic").map(id -> pack.map("checks").get(id).toString()))
             .flatMap(check -> IGNORED.matcher(check).results().map(found -> found.group(1)))
             .toList();
 

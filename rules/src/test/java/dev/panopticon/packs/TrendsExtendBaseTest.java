@@ -111,13 +111,11 @@ class TrendsExtendBaseTest {
     Map<String, Object> given = new HashMap<>();
     for (Pack pack : packs) {
       pack.map("parameters")
-          .forEach(
-              (name, value) -> {
-                if (value instanceof Map<?, ?> declared && !declared.containsKey("default")) {
-                  given.put(
-                      name.toString(), Pack.text(declared, "type").equals("text") ? "a" : SIZE);
-                }
-              });
+          .forEach((name, value) -> {
+            if (value instanceof Map<?, ?> declared && !declared.containsKey("default")) {
+              given.put(name.toString(), Pack.text(declared, "type").equals("text") ? "a" : SIZE);
+            }
+          });
     }
     return given;
   }

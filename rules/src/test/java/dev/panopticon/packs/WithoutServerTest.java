@@ -49,11 +49,11 @@ class WithoutServerTest {
   private String scrape() {
     return isReadable
         ? """
-          requests_total{code="200"} %d
-          requests_total{code="500"} %d
-          process_start_time_seconds %d
-          queue 3
-          """
+        requests_total{code="200"} %d
+        requests_total{code="500"} %d
+        process_start_time_seconds %d
+        queue 3
+        """
                 .formatted(succeeded, failed, START.getEpochSecond() - 10)
             + further
         : "<html>";

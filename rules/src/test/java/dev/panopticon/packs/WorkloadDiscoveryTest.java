@@ -45,15 +45,15 @@ class WorkloadDiscoveryTest {
 
   private static final String FILE =
       """
-    panopticon: 1
-    cluster: site
-    components:
-      tills:
-        extends: [classpath:service.yaml, classpath:workload.yaml]
-        with: { service_requests: till_total }
-      caches: { extends: [classpath:redis.yaml, classpath:workload.yaml] }
-      workloads: { extends: [classpath:service.yaml, classpath:workload.yaml] }
-    """;
+      panopticon: 1
+      cluster: site
+      components:
+        tills:
+          extends: [classpath:service.yaml, classpath:workload.yaml]
+          with: { service_requests: till_total }
+        caches: { extends: [classpath:redis.yaml, classpath:workload.yaml] }
+        workloads: { extends: [classpath:service.yaml, classpath:workload.yaml] }
+      """;
   private static final String CART = deployment("shop", "cart");
   private static final String WEB = deployment("shop", "web");
 
@@ -105,11 +105,11 @@ class WorkloadDiscoveryTest {
       delimiter = '|',
       textBlock =
           """
-    till_total{code="200"} 1                         | requests  | reachable
-    till_total{outcome="ok"} 1                       | up        | requests
-    till_total{code="200",route="/healthz"} 1        | up        | requests
-    redis_instance_info{redis_mode="standalone"} 1   | reachable | requests
-    """)
+          till_total{code="200"} 1                         | requests  | reachable
+          till_total{outcome="ok"} 1                       | up        | requests
+          till_total{code="200",route="/healthz"} 1        | up        | requests
+          redis_instance_info{redis_mode="standalone"} 1   | reachable | requests
+          """)
   void workload_getsTheTemplateOfItsMetrics(String series, String has, String lacks) {
     round(0, CART + WEB + ofCart("up{} 1") + ofCart(series));
 
@@ -534,21 +534,20 @@ class WorkloadDiscoveryTest {
     return Stream.concat(
             own,
             one.checks().stream()
-                .flatMap(
-                    check ->
-                        Stream.of(
-                            check.id(),
-                            check.about(),
-                            check.fault(),
-                            check.atMost(),
-                            check.definition(),
-                            check.queries(),
-                            check.trends().size(),
-                            check.requests().flatMap(RatedRequests::guard),
-                            check
-                                .requests()
-                                .map(RatedRequests::definition)
-                                .map(RequestDefinition::requests))))
+                .flatMap(check ->
+                    Stream.of(
+                        check.id(),
+                        check.about(),
+                        check.fault(),
+                        check.atMost(),
+                        check.definition(),
+                        check.queries(),
+                        check.trends().size(),
+                        check.requests().flatMap(RatedRequests::guard),
+                        check
+                            .requests()
+                            .map(RatedRequests::definition)
+                            .map(RequestDefinition::requests))))
         .map(String::valueOf)
         .collect(Collectors.joining("\n"));
   }
@@ -753,11 +752,10 @@ class WorkloadDiscoveryTest {
     assertThat(
             Stream.of("web-shop", "web-eu")
                 .map(id -> found.component(id).orElseThrow())
-                .map(
-                    one ->
-                        one.dependencies().stream().map(Dependency::on).toList()
-                            + " "
-                            + one.labels().get("team")))
+                .map(one ->
+                    one.dependencies().stream().map(Dependency::on).toList()
+                        + " "
+                        + one.labels().get("team")))
         .containsExactly("[cart-shop] shop", "[cart-eu] abroad");
   }
 
@@ -765,10 +763,10 @@ class WorkloadDiscoveryTest {
   void primaryAndReplicas_areOneStore_ofTheSizeThatKubernetesWants() {
     String set =
         """
-      kube_statefulset_replicas{namespace='shop',statefulset='%1$s'} %2$d
-      up{job='redis',namespace='shop',pod='%1$s-0'} 1
-      redis_instance_info{job='redis',namespace='shop',pod='%1$s-0',redis_mode='standalone'} 1
-      """;
+        kube_statefulset_replicas{namespace='shop',statefulset='%1$s'} %2$d
+        up{job='redis',namespace='shop',pod='%1$s-0'} 1
+        redis_instance_info{job='redis',namespace='shop',pod='%1$s-0',redis_mode='standalone'} 1
+        """;
 
     round(
         0,

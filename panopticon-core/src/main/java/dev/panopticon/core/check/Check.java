@@ -415,25 +415,23 @@ public final class Check {
       Collection<Check> checks, Snapshot snapshot, HostLabel hosts) {
     FastVoteCounter fastCounter = new FastVoteCounter(snapshot, hosts);
     return checks.stream()
-        .map(
-            check -> {
-              Map<Labels, Snapshot> replicas = ReplicaSplitter.split(check, snapshot);
-              return replicas.isEmpty()
-                  ? new CheckEvaluator(check, snapshot, hosts).evaluate(fastCounter)
-                  : check.worst(replicas, hosts);
-            })
+        .map(check -> {
+          Map<Labels, Snapshot> replicas = ReplicaSplitter.split(check, snapshot);
+          return replicas.isEmpty()
+              ? new CheckEvaluator(check, snapshot, hosts).evaluate(fastCounter)
+              : check.worst(replicas, hosts);
+        })
         .toList();
   }
 
   /** Rates the snapshot of each replica, and returns the worst status. */
   private CheckStatus worst(Map<Labels, Snapshot> replicas, HostLabel hosts) {
     Map<Labels, CheckStatus> rated = new LinkedHashMap<>();
-    replicas.forEach(
-        (replica, snapshot) ->
-            rated.put(
-                replica,
-                new CheckEvaluator(this, snapshot, hosts)
-                    .evaluate(new FastVoteCounter(snapshot, hosts))));
+    replicas.forEach((replica, snapshot) ->
+        rated.put(
+            replica,
+            new CheckEvaluator(this, snapshot, hosts)
+                .evaluate(new FastVoteCounter(snapshot, hosts))));
     return CheckStatus.worst(rated);
   }
 

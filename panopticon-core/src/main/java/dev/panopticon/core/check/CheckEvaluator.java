@@ -163,10 +163,8 @@ final class CheckEvaluator {
   private boolean isSourceDown() {
     return check.queries().stream()
         .map(snapshot::answer)
-        .anyMatch(
-            answer ->
-                answer instanceof Answer.Failed failed
-                    && failed.trouble() == Answer.Trouble.NO_ANSWER);
+        .anyMatch(answer ->
+            answer instanceof Answer.Failed failed && failed.trouble() == Answer.Trouble.NO_ANSWER);
   }
 
   /** Returns whether all failed queries were rejected as invalid. */

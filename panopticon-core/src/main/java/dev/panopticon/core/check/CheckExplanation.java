@@ -216,14 +216,13 @@ final class CheckExplanation {
       byLimit.computeIfAbsent(limit, key -> new ArrayList<>()).add(voter.shown(limit));
     }
     List<String> parts = new ArrayList<>();
-    byLimit.forEach(
-        (limit, voters) ->
-            parts.add(
-                limit.isEmpty()
-                    ? String.join("; ", voters)
-                    : String.join(check.question().isAboutOneNumber() ? ", " : "; ", voters)
-                        + ", needs "
-                        + limit));
+    byLimit.forEach((limit, voters) ->
+        parts.add(
+            limit.isEmpty()
+                ? String.join("; ", voters)
+                : String.join(check.question().isAboutOneNumber() ? ", " : "; ", voters)
+                    + ", needs "
+                    + limit));
     if (troubled.size() > MAX_NAMED) {
       parts.add(troubled.size() - MAX_NAMED + " more");
     }
@@ -322,12 +321,11 @@ final class CheckExplanation {
     }
     return NUMBER
         .matcher(text)
-        .replaceAll(
-            number ->
-                Matcher.quoteReplacement(
-                    Double.parseDouble(number.group()) == limit.getAsDouble()
-                        ? check.unit().get().limit(limit.getAsDouble())
-                        : number.group()));
+        .replaceAll(number ->
+            Matcher.quoteReplacement(
+                Double.parseDouble(number.group()) == limit.getAsDouble()
+                    ? check.unit().get().limit(limit.getAsDouble())
+                    : number.group()));
   }
 
   /** Returns whether a condition tests an input of the measure, which may have another unit. */
@@ -373,22 +371,20 @@ final class CheckExplanation {
                 .selectedMetric();
     return Times.asTime(number, condition)
         .filter(time -> check.unit().orElse(SECONDS).equals(SECONDS))
-        .or(
-            () ->
-                check.unit().isEmpty() && Times.isDuration(number, condition, metric)
-                    ? Optional.of(SECONDS.text(number))
-                    : Optional.empty());
+        .or(() ->
+            check.unit().isEmpty() && Times.isDuration(number, condition, metric)
+                ? Optional.of(SECONDS.text(number))
+                : Optional.empty());
   }
 
   /** Returns a number in the unit of its check; if that looks like the limit, with all digits. */
   private static String measured(Check check, double number, @Nullable String limit) {
     return check
         .unit()
-        .map(
-            unit -> {
-              String text = unit.text(number);
-              return limit != null && limit.endsWith(" " + text) ? unit.exact(number) : text;
-            })
+        .map(unit -> {
+          String text = unit.text(number);
+          return limit != null && limit.endsWith(" " + text) ? unit.exact(number) : text;
+        })
         .orElseGet(() -> number(number));
   }
 

@@ -34,14 +34,13 @@ final class DecidingLabels {
   /** Returns the labels in which any of these samples differs, but for the name of the metric. */
   static Map<String, String> differing(Labels own, List<Sample> samples, Set<String> apart) {
     Map<String, String> labels = new TreeMap<>();
-    own.forEach(
-        (name, value) -> {
-          if (!name.equals(Labels.NAME)
-              && !apart.contains(name)
-              && samples.stream().anyMatch(other -> !other.labels().value(name).equals(value))) {
-            labels.put(name, value);
-          }
-        });
+    own.forEach((name, value) -> {
+      if (!name.equals(Labels.NAME)
+          && !apart.contains(name)
+          && samples.stream().anyMatch(other -> !other.labels().value(name).equals(value))) {
+        labels.put(name, value);
+      }
+    });
     return labels;
   }
 

@@ -60,16 +60,15 @@ record ExpectedVoters(
     boolean areAllListed = heard.size() + silentNames.size() + others.size() <= count;
     List<VoterStatus> listed = new ArrayList<>();
     Set<String> outdated = new TreeSet<>();
-    rated.forEach(
-        (voter, status) -> {
-          if (heard.containsKey(voter)) {
-            listed.add(status);
-          } else if (silentNames.remove(status.voter()) || areAllListed) {
-            listed.add(status.outdated());
-          } else {
-            outdated.add(status.voter());
-          }
-        });
+    rated.forEach((voter, status) -> {
+      if (heard.containsKey(voter)) {
+        listed.add(status);
+      } else if (silentNames.remove(status.voter()) || areAllListed) {
+        listed.add(status.outdated());
+      } else {
+        outdated.add(status.voter());
+      }
+    });
     silentNames.forEach(name -> listed.add(VoterStatus.withoutSample(check, name)));
     return new ExpectedVoters(listed, count, known, heardNames, outdated, isOneAlone);
   }
@@ -98,20 +97,18 @@ record ExpectedVoters(
     if (isOneAlone && rules.expected() > 1) {
       new LabelHint(check, samples, heard)
           .ofTooFew()
-          .map(
-              label ->
-                  "1 voter answered, %d expected: write %s"
-                      .formatted(rules.expected(), LabelHint.keyFor(label, rules.by())))
+          .map(label ->
+              "1 voter answered, %d expected: write %s"
+                  .formatted(rules.expected(), LabelHint.keyFor(label, rules.by())))
           .ifPresent(remarks::add);
     }
     if (heard.size() > 1) {
       samples
           .strayed()
-          .forEach(
-              name ->
-                  remarks.add(
-                      "the only sample of '%s' belongs to no voter: write 'join-on: []' to give it to all"
-                          .formatted(name)));
+          .forEach(name ->
+              remarks.add(
+                  "the only sample of '%s' belongs to no voter: write 'join-on: []' to give it to all"
+                      .formatted(name)));
     }
     if (!outdated.isEmpty()) {
       remarks.add(

@@ -44,12 +44,11 @@ final class HostLabel {
     List<Check> all = List.copyOf(checks);
     this.hostLabel = hostLabel;
     this.pods =
-        new Memoized<>(
-            () ->
-                PodHosts.in(
-                    snapshot,
-                    all.stream().flatMap(check -> check.queries().stream()).toList(),
-                    hostLabel));
+        new Memoized<>(() ->
+            PodHosts.in(
+                snapshot,
+                all.stream().flatMap(check -> check.queries().stream()).toList(),
+                hostLabel));
   }
 
   /** Returns the value of a label, with the name of a pod or a machine in place of its address. */

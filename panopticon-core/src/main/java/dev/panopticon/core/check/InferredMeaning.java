@@ -41,10 +41,8 @@ final class InferredMeaning {
         .map(query -> QueryFacts.of(query.text()))
         .filter(query -> query.readsNameWith(Conventions.STATE_METRICS))
         .flatMap(query -> query.selectors().stream())
-        .filter(
-            selector ->
-                selector.names().stream()
-                    .anyMatch(name -> name.contains(Conventions.STATE_METRICS)))
+        .filter(selector ->
+            selector.names().stream().anyMatch(name -> name.contains(Conventions.STATE_METRICS)))
         .toList();
   }
 

@@ -37,14 +37,11 @@ final class KnownNodes {
     Set<String> hosts = new HashSet<>();
     check
         .queries()
-        .forEach(
-            query -> {
-              if (snapshot.answer(query) instanceof Answer.Samples answer) {
-                answer
-                    .samples()
-                    .forEach(sample -> hosts.add(Voters.host(sample.labels(), hostLabel)));
-              }
-            });
+        .forEach(query -> {
+          if (snapshot.answer(query) instanceof Answer.Samples answer) {
+            answer.samples().forEach(sample -> hosts.add(Voters.host(sample.labels(), hostLabel)));
+          }
+        });
     return hosts;
   }
 

@@ -43,16 +43,15 @@ final class LabelHint {
   LabelHint(Check check, VoterSamples samples, Collection<String> heard) {
     this.expected = check.voters().expected();
     Set<String> names = new HashSet<>(heard);
-    samples.forEach(
-        (voter, ofVoter) -> {
-          if (names.contains(VoterEvaluator.name(check, voter))) {
-            voters.add(
-                ofVoter.groups().values().stream()
-                    .flatMap(group -> group.get(0).stream())
-                    .map(Sample::labels)
-                    .toList());
-          }
-        });
+    samples.forEach((voter, ofVoter) -> {
+      if (names.contains(VoterEvaluator.name(check, voter))) {
+        voters.add(
+            ofVoter.groups().values().stream()
+                .flatMap(group -> group.get(0).stream())
+                .map(Sample::labels)
+                .toList());
+      }
+    });
   }
 
   /**
@@ -64,10 +63,9 @@ final class LabelHint {
     return labels().stream()
         .flatMap(label -> groups(label).map(groups -> Map.entry(label, groups)).stream())
         .min(Comparator.comparingInt(label -> label.getValue().size()))
-        .map(
-            label ->
-                ": %s is %s; choose one with 'where'"
-                    .formatted(label.getKey(), shown(label.getValue())))
+        .map(label ->
+            ": %s is %s; choose one with 'where'"
+                .formatted(label.getKey(), shown(label.getValue())))
         .orElse("");
   }
 
@@ -102,12 +100,10 @@ final class LabelHint {
   private static String shown(Map<String, Integer> groups) {
     List<String> shown =
         groups.entrySet().stream()
-            .map(
-                group ->
-                    "%s (%d)"
-                        .formatted(
-                            group.getKey().isEmpty() ? "missing" : group.getKey(),
-                            group.getValue()))
+            .map(group ->
+                "%s (%d)"
+                    .formatted(
+                        group.getKey().isEmpty() ? "missing" : group.getKey(), group.getValue()))
             .toList();
     return Text.list(shown, MAX_NAMED, " or ", " or one of ");
   }
@@ -129,8 +125,7 @@ final class LabelHint {
     return OF_INSTANCES.stream()
         .filter(label -> voters.stream().anyMatch(series -> values(series, label).size() > 1))
         .min(
-            Comparator.comparing(
-                label ->
-                    voters.stream().noneMatch(each -> values(each, label).size() == expected)));
+            Comparator.comparing(label ->
+                voters.stream().noneMatch(each -> values(each, label).size() == expected)));
   }
 }

@@ -67,9 +67,8 @@ final class MaintenanceEvaluator {
     Check check = status.check();
     Map<Labels, CheckStatus> excused = new LinkedHashMap<>();
     ReplicaSplitter.split(check, snapshot)
-        .forEach(
-            (replica, own) ->
-                excused.put(replica, excuse(check.rate(own, hostLabel), own, known, nodes)));
+        .forEach((replica, own) ->
+            excused.put(replica, excuse(check.rate(own, hostLabel), own, known, nodes)));
     return excused.isEmpty() ? excuse(status, snapshot, known, nodes) : CheckStatus.worst(excused);
   }
 

@@ -140,18 +140,17 @@ final class PartialAnswers {
     boolean isShared = maySharePartners();
     Set<Object> borrowing = isShared ? Set.of() : borrowing(samplesByVoter);
     Set<Object> touched = new HashSet<>();
-    heard.forEach(
-        (voter, status) -> {
-          List<?> name = voter instanceof List<?> list ? list : List.of(voter);
-          boolean isTouched =
-              isShared
-                  || names.contains(name)
-                  || borrowing.contains(voter)
-                  || open.stream().anyMatch(each -> isOpenTo(name, each));
-          if (isTouched && status.vote() != Vote.SILENT) {
-            touched.add(voter);
-          }
-        });
+    heard.forEach((voter, status) -> {
+      List<?> name = voter instanceof List<?> list ? list : List.of(voter);
+      boolean isTouched =
+          isShared
+              || names.contains(name)
+              || borrowing.contains(voter)
+              || open.stream().anyMatch(each -> isOpenTo(name, each));
+      if (isTouched && status.vote() != Vote.SILENT) {
+        touched.add(voter);
+      }
+    });
     return touched;
   }
 
@@ -202,9 +201,8 @@ final class PartialAnswers {
     return partial.stream()
         .flatMap(query -> open(query, known))
         .min(Comparator.naturalOrder())
-        .flatMap(
-            label ->
-                because("a series of a voter may be missing: they differ in " + label, missing));
+        .flatMap(label ->
+            because("a series of a voter may be missing: they differ in " + label, missing));
   }
 
   /** Returns the labels of which a voter has one value each: those of voters, and of targets. */

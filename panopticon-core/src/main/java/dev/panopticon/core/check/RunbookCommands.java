@@ -57,14 +57,11 @@ final class RunbookCommands {
         .filter(VoterStatus::provesFault)
         .max(Comparator.comparing(VoterStatus::rating))
         .map(voter -> new RunbookCommands(check, voter))
-        .map(
-            commands ->
-                COMMAND
-                    .matcher(runbook)
-                    .replaceAll(
-                        one ->
-                            Matcher.quoteReplacement(
-                                commands.filled(commands.withPod(one.group())))))
+        .map(commands ->
+            COMMAND
+                .matcher(runbook)
+                .replaceAll(one ->
+                    Matcher.quoteReplacement(commands.filled(commands.withPod(one.group())))))
         .orElse(runbook);
   }
 
@@ -83,18 +80,15 @@ final class RunbookCommands {
   private String filled(String command) {
     return PLACEHOLDER
         .matcher(command)
-        .replaceAll(
-            word -> {
-              String before = command.substring(0, word.start());
-              // Between quotes, a word such as GROUP is more likely to be SQL.
-              boolean isQuoted =
-                  Stream.of('"', '\'')
-                      .anyMatch(
-                          quote -> before.chars().filter(one -> one == quote).count() % 2 == 1);
-              String value = isQuoted && !before.endsWith("/") ? "" : value(word.group(), command);
-              return Matcher.quoteReplacement(
-                  argument(value, command, before).orElse(word.group()));
-            });
+        .replaceAll(word -> {
+          String before = command.substring(0, word.start());
+          // Between quotes, a word such as GROUP is more likely to be SQL.
+          boolean isQuoted =
+              Stream.of('"', '\'')
+                  .anyMatch(quote -> before.chars().filter(one -> one == quote).count() % 2 == 1);
+          String value = isQuoted && !before.endsWith("/") ? "" : value(word.group(), command);
+          return Matcher.quoteReplacement(argument(value, command, before).orElse(word.group()));
+        });
   }
 
   private static Optional<String> argument(String value, String command, String before) {

@@ -179,10 +179,9 @@ final class VoterEvaluator {
     return check
         .bands()
         .expect()
-        .map(
-            expect ->
-                "expected %s, found %s%s"
-                    .formatted(expect, String.join(", ", unexpected), Text.andMore(more)));
+        .map(expect ->
+            "expected %s, found %s%s"
+                .formatted(expect, String.join(", ", unexpected), Text.andMore(more)));
   }
 
   /** Rates rows and keeps the worst. */
@@ -355,10 +354,9 @@ final class VoterEvaluator {
       }
       if (measure != null && Double.isNaN(row.number(inputs))) {
         return CheckExplanation.timeProblem(check, row, measure.text())
-            .orElseGet(
-                () ->
-                    "%s cannot be computed%s (%s)"
-                        .formatted(measure.text(), ofFolds(), CheckExplanation.inputs(check, row)));
+            .orElseGet(() ->
+                "%s cannot be computed%s (%s)"
+                    .formatted(measure.text(), ofFolds(), CheckExplanation.inputs(check, row)));
       }
       Condition valid = bands.valid().orElse(bands.healthy());
       if (valid() == Truth.FAILS && check.requests().isPresent()) {
@@ -374,13 +372,12 @@ final class VoterEvaluator {
               : bands.warning().orElse(bands.healthy());
       Condition undefined = valid() == Truth.HOLDS ? earned : valid;
       return CheckExplanation.timeProblem(check, row, undefined.text())
-          .orElseGet(
-              () ->
-                  "%s cannot be computed%s (%s)"
-                      .formatted(
-                          CheckExplanation.text(check, undefined),
-                          ofFolds(),
-                          CheckExplanation.values(check, row)));
+          .orElseGet(() ->
+              "%s cannot be computed%s (%s)"
+                  .formatted(
+                      CheckExplanation.text(check, undefined),
+                      ofFolds(),
+                      CheckExplanation.values(check, row)));
     }
 
     /** Returns a note that blames {@code fold}, if the row would be usable without it. */

@@ -49,12 +49,11 @@ final class VoterSamples {
   private record Others(Map<Object, List<Sample>> byKey, List<Sample> nameless) {
     static Others of(Map<Object, List<Sample>> byKey, BooleanSupplier isTotal) {
       List<Sample> nameless = new ArrayList<>();
-      byKey.forEach(
-          (key, samples) -> {
-            if (isNameless(key)) {
-              nameless.addAll(samples);
-            }
-          });
+      byKey.forEach((key, samples) -> {
+        if (isNameless(key)) {
+          nameless.addAll(samples);
+        }
+      });
       if (!nameless.isEmpty() && !isTotal.getAsBoolean()) {
         nameless.replaceAll(StaleSamples::withoutNumber);
       }
@@ -96,14 +95,13 @@ final class VoterSamples {
     }
     boolean onVoter = question.joinOn().isEmpty();
     gather(question.inputs().get(0), by, snapshot)
-        .forEach(
-            (voter, samples) -> {
-              Map<Object, List<Sample>> parts =
-                  onVoter ? parts(voter, samples) : group(samples, joinOn);
-              Map<Object, List<List<Sample>>> groups = new LinkedHashMap<>();
-              parts.forEach((key, part) -> groups.put(key, joined(part, key, others)));
-              byVoter.put(voter, new OfVoter(groups));
-            });
+        .forEach((voter, samples) -> {
+          Map<Object, List<Sample>> parts =
+              onVoter ? parts(voter, samples) : group(samples, joinOn);
+          Map<Object, List<List<Sample>>> groups = new LinkedHashMap<>();
+          parts.forEach((key, part) -> groups.put(key, joined(part, key, others)));
+          byVoter.put(voter, new OfVoter(groups));
+        });
     if (onVoter) {
       for (int i = 0; i < others.size(); i++) {
         Map<Object, List<Sample>> byKey = others.get(i).byKey();
@@ -241,14 +239,13 @@ final class VoterSamples {
   /** Returns the voters that have no sample of their own in the input at this index. */
   Set<Object> withoutOwnSample(int input, List<String> by) {
     Set<Object> voters = new LinkedHashSet<>();
-    byVoter.forEach(
-        (voter, ofVoter) -> {
-          if (ofVoter.groups().values().stream()
-              .flatMap(group -> group.get(input).stream())
-              .noneMatch(sample -> key(sample.labels(), by).equals(voter))) {
-            voters.add(voter);
-          }
-        });
+    byVoter.forEach((voter, ofVoter) -> {
+      if (ofVoter.groups().values().stream()
+          .flatMap(group -> group.get(input).stream())
+          .noneMatch(sample -> key(sample.labels(), by).equals(voter))) {
+        voters.add(voter);
+      }
+    });
     return voters;
   }
 
@@ -257,10 +254,9 @@ final class VoterSamples {
     return voters.stream()
         .map(voter -> Objects.requireNonNull(byVoter.get(voter)).groups().values())
         .map(groups -> groups.stream().flatMap(List::stream).toList())
-        .allMatch(
-            columns ->
-                columns.size() == question.inputs().size()
-                    && columns.stream().allMatch(samples -> samples.size() == 1));
+        .allMatch(columns ->
+            columns.size() == question.inputs().size()
+                && columns.stream().allMatch(samples -> samples.size() == 1));
   }
 
   /** Returns a remark on samples of a split query that no listed value takes in. */

@@ -30,9 +30,8 @@ record BlameSentences(Topology topology) {
     Map<Component, Link> chosen = new LinkedHashMap<>();
     links
         .filter(link -> link.fault().isOwn() && !roots.contains(link.fault().component().id()))
-        .forEach(
-            link ->
-                chosen.merge(link.fault().component(), link, BinaryOperator.maxBy(mostTelling)));
+        .forEach(link ->
+            chosen.merge(link.fault().component(), link, BinaryOperator.maxBy(mostTelling)));
     return chosen.values().stream()
         .sorted(Comparator.comparing(link -> !roots.contains(link.cause().component().id())))
         .limit(MAX_SENTENCES)
@@ -73,13 +72,9 @@ record BlameSentences(Topology topology) {
     Impact known = used.representsMachines() ? Impact.soft() : Impact.hard();
     Map<String, Set<String>> guesses = topology.lastGuesses(user, used);
     List<String> lines = new ArrayList<>();
-    guesses.forEach(
-        (on, users) ->
-            lines.add(
-                line(
-                    on,
-                    Impact.none(),
-                    Text.list(List.copyOf(users), MAX_NAMED, " and ", " and "))));
+    guesses.forEach((on, users) ->
+        lines.add(
+            line(on, Impact.none(), Text.list(List.copyOf(users), MAX_NAMED, " and ", " and "))));
     return " Write %s to confirm that, or %s to rule it out."
         .formatted(
             line(used.id(), known, user.id()),

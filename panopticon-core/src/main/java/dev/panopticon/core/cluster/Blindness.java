@@ -97,9 +97,8 @@ final class Blindness {
       return witnesses
           .of(component.id(), Impact.hard()::equals)
           .or(() -> witnesses.ofAllUsers(component).filter(any -> FailedScrapes.areReady(checks)))
-          .map(
-              one ->
-                  start + exporters(refused, " cannot connect", " cannot connect") + serves(one));
+          .map(one ->
+              start + exporters(refused, " cannot connect", " cannot connect") + serves(one));
     }
     List<String> silent = failing(checks, ExporterSignal.SCRAPE);
     boolean isMissing =

@@ -206,13 +206,10 @@ public final class Cause {
     List<ComponentStatus> all =
         Stream.concat(own.stream(), affected().stream())
             .flatMap(id -> status.component(id).stream())
-            .filter(
-                one ->
-                    own.contains(one.component().id())
-                        || !Collections.disjoint(own, one.explainedBy()))
-            .filter(
-                one ->
-                    one.service() == ServiceState.FAILING || one.service() == ServiceState.DEGRADED)
+            .filter(one ->
+                own.contains(one.component().id()) || !Collections.disjoint(own, one.explainedBy()))
+            .filter(one ->
+                one.service() == ServiceState.FAILING || one.service() == ServiceState.DEGRADED)
             .toList();
     List<ComponentStatus> alone =
         all.stream()
@@ -389,10 +386,9 @@ public final class Cause {
     boolean isInKubernetes =
         status.cluster().component(id()).stream()
             .flatMap(one -> one.checks().stream())
-            .anyMatch(
-                check ->
-                    check.meaning() == Meaning.PODS
-                        || !Collections.disjoint(check.voters().by(), List.of("namespace", "pod")));
+            .anyMatch(check ->
+                check.meaning() == Meaning.PODS
+                    || !Collections.disjoint(check.voters().by(), List.of("namespace", "pod")));
     return isInKubernetes || !reason().isEmpty() ? sentences.firstStep(root(), "") : "";
   }
 

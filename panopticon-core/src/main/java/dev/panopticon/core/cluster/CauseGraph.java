@@ -110,16 +110,14 @@ final class CauseGraph {
     BitSet start = new BitSet();
     roots.forEach(root -> start.set(root.index()));
     return Stream.concat(roots.stream(), closure(start, explains).stream().mapToObj(troubles::get))
-        .flatMap(
-            cause ->
-                explains.get(cause.index()).stream()
-                    .mapToObj(
-                        fault ->
-                            new Link(
-                                cause,
-                                troubles.get(fault),
-                                Objects.requireNonNull(rules.get(fault)),
-                                !surelyExplains.get(cause.index()).get(fault))));
+        .flatMap(cause ->
+            explains.get(cause.index()).stream()
+                .mapToObj(fault ->
+                    new Link(
+                        cause,
+                        troubles.get(fault),
+                        Objects.requireNonNull(rules.get(fault)),
+                        !surelyExplains.get(cause.index()).get(fault))));
   }
 
   /** Returns the current troubles in the order of the rule files, followed by the ended causes. */

@@ -37,11 +37,10 @@ final class ChangedServices {
     Component own = symptom.component();
     List<Trouble> together =
         afterChanges.stream()
-            .filter(
-                one ->
-                    one.component().equals(own)
-                        || (Position.overlap(one.stacks(), symptom.stacks())
-                            && Timing.beganTogether(one, symptom)))
+            .filter(one ->
+                one.component().equals(own)
+                    || (Position.overlap(one.stacks(), symptom.stacks())
+                        && Timing.beganTogether(one, symptom)))
             .toList();
     return together.stream().map(Trouble::component).distinct().count() == 1
         ? together.stream()

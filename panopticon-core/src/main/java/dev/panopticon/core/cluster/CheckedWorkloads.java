@@ -72,12 +72,11 @@ record CheckedWorkloads(Snapshot snapshot) {
     return samples(queries(check))
         .map(Sample::labels)
         .filter(labels -> voters.contains(by.stream().map(labels::value).toList()))
-        .map(
-            labels ->
-                (by.contains(Conventions.POD_LABEL)
-                        ? Workload.ofPod(labels)
-                        : Workload.describedBy(labels).map(Workload::asNamedByPods))
-                    .orElse(UNKNOWN));
+        .map(labels ->
+            (by.contains(Conventions.POD_LABEL)
+                    ? Workload.ofPod(labels)
+                    : Workload.describedBy(labels).map(Workload::asNamedByPods))
+                .orElse(UNKNOWN));
   }
 
   private Stream<Sample> samples(Stream<Query> queries) {

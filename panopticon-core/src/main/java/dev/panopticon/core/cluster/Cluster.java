@@ -641,14 +641,13 @@ public final class Cluster {
     return Stream.concat(
         Stream.concat(component.position().queries(), HangingExporters.queries(component)),
         component.checks().stream()
-            .flatMap(
-                check ->
-                    Stream.of(
-                            ProbeSteps.queries(check).stream(),
-                            check.listedBy().stream(),
-                            check.lastingMetrics().values().stream(),
-                            check.exclusion().targets().stream().map(Query::of))
-                        .flatMap(queries -> queries)));
+            .flatMap(check ->
+                Stream.of(
+                        ProbeSteps.queries(check).stream(),
+                        check.listedBy().stream(),
+                        check.lastingMetrics().values().stream(),
+                        check.exclusion().targets().stream().map(Query::of))
+                    .flatMap(queries -> queries)));
   }
 
   /**

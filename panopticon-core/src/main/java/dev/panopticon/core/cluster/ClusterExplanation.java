@@ -84,22 +84,20 @@ final class ClusterExplanation {
     Optional<ComponentStatus> root = status.component(cause.id());
     String state =
         root.filter(ComponentStatus::isBlamedForEndedFault)
-            .map(
-                one ->
-                    "was %s and %s"
-                        .formatted(
-                            cause.rating().word(),
-                            one.isRecovering() ? "is recovering" : "still has a fault"))
+            .map(one ->
+                "was %s and %s"
+                    .formatted(
+                        cause.rating().word(),
+                        one.isRecovering() ? "is recovering" : "still has a fault"))
             .orElse("is " + cause.rating().word());
     line(
         "root cause: %s %s%s%s"
             .formatted(
                 cause.id(), state, propagation, root.map(ClusterExplanation::since).orElse("")));
     Optional<ComponentStatus> checked =
-        root.filter(
-            one ->
-                !one.checks().isEmpty()
-                    && (one.isRecovering() || one.troubled().stream().anyMatch(Signs::isOwn)));
+        root.filter(one ->
+            !one.checks().isEmpty()
+                && (one.isRecovering() || one.troubled().stream().anyMatch(Signs::isOwn)));
     checked.ifPresentOrElse(
         this::checks, () -> cause.reasons().forEach(reason -> line("  " + reason)));
     root.flatMap(ComponentStatus::failingHost)
@@ -108,12 +106,10 @@ final class ClusterExplanation {
 
   private static String since(ComponentStatus root) {
     return root.since()
-        .map(
-            at ->
-                " (since %s%s)"
-                    .formatted(
-                        at.truncatedTo(ChronoUnit.SECONDS),
-                        root.isFirstSeen() ? " or earlier" : ""))
+        .map(at ->
+            " (since %s%s)"
+                .formatted(
+                    at.truncatedTo(ChronoUnit.SECONDS), root.isFirstSeen() ? " or earlier" : ""))
         .orElse("");
   }
 
@@ -161,10 +157,9 @@ final class ClusterExplanation {
         .check()
         .requests()
         .map(RatedRequests::rule)
-        .filter(
-            any ->
-                status.voters().stream()
-                    .anyMatch(one -> one.finding().isPresent() && !one.rating().isHealthy()))
+        .filter(any ->
+            status.voters().stream()
+                .anyMatch(one -> one.finding().isPresent() && !one.rating().isHealthy()))
         .map(ClusterExplanation::limits);
   }
 

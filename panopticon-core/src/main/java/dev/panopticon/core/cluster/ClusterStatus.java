@@ -368,18 +368,13 @@ public final class ClusterStatus {
     for (ComponentStatus component : components.values()) {
       component
           .checks()
-          .forEach(
-              check ->
-                  check
-                      .remarks()
-                      .forEach(
-                          remark ->
-                              remarks.add(
-                                  "%s/%s: %s"
-                                      .formatted(
-                                          component.component().id(),
-                                          check.check().id(),
-                                          remark))));
+          .forEach(check ->
+              check
+                  .remarks()
+                  .forEach(remark ->
+                      remarks.add(
+                          "%s/%s: %s"
+                              .formatted(component.component().id(), check.check().id(), remark))));
     }
     return List.copyOf(remarks);
   }

@@ -150,15 +150,13 @@ final class ComponentFaults {
       return failing.stream()
           .filter(check -> !CheckClauses.hasImproved(check))
           .findFirst()
-          .map(
-              check ->
-                  clauses.of(check) + "; what failed with its earlier fault has not recovered yet")
-          .orElseGet(
-              () ->
-                  (status.reason().isPresent()
-                          ? "%s has not recovered"
-                          : "%s passes its checks again, but what failed with it has not recovered yet")
-                      .formatted(name));
+          .map(check ->
+              clauses.of(check) + "; what failed with its earlier fault has not recovered yet")
+          .orElseGet(() ->
+              (status.reason().isPresent()
+                      ? "%s has not recovered"
+                      : "%s passes its checks again, but what failed with it has not recovered yet")
+                  .formatted(name));
     }
     if ((failing.isEmpty() || rating.isWorseThan(failing.get(0).rating()))
         && status.troubled().stream().anyMatch(status::isRefilling)) {

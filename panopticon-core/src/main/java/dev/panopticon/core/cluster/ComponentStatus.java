@@ -152,12 +152,11 @@ public final class ComponentStatus {
     return isSilencedByOutage(check)
         && checks.stream().anyMatch(one -> Signs.isLiveness(one.check()))
         && checks.stream()
-            .allMatch(
-                one ->
-                    one.measured().rating().isHealthy()
-                        || isSilencedByOutage(one)
-                        || (one.measured().rating() == Rating.WARNING
-                            && !Signs.isLiveness(one.check())));
+            .allMatch(one ->
+                one.measured().rating().isHealthy()
+                    || isSilencedByOutage(one)
+                    || (one.measured().rating() == Rating.WARNING
+                        && !Signs.isLiveness(one.check())));
   }
 
   private static boolean isSilencedByOutage(CheckStatus check) {

@@ -116,12 +116,11 @@ record CountedTargets(Set<Query> queries, Map<Query, Query> ofAllRoles, String h
         .filter(one -> one.time().isPresent())
         .sorted(Comparator.comparingLong(Sample::epochMillis).reversed())
         .collect(Collectors.groupingBy(one -> target(one, snapshot)))
-        .forEach(
-            (target, own) -> {
-              if (own.size() > 1 && own.get(0).epochMillis() > own.get(1).epochMillis()) {
-                roles.put(target, own.get(0).labels().value("role"));
-              }
-            });
+        .forEach((target, own) -> {
+          if (own.size() > 1 && own.get(0).epochMillis() > own.get(1).epochMillis()) {
+            roles.put(target, own.get(0).labels().value("role"));
+          }
+        });
     return roles;
   }
 

@@ -153,37 +153,33 @@ final class Diagnosis {
   /** Returns whether a component has a fault that only guesses explain. */
   boolean isGuess(String component) {
     return faults.getOrDefault(component, List.of()).stream()
-        .anyMatch(
-            fault ->
-                inEffect.graph.isExplained(fault)
-                    && inEffect.rootsOf(fault).stream()
-                        .allMatch(root -> inEffect.isGuess(root, fault)));
+        .anyMatch(fault ->
+            inEffect.graph.isExplained(fault)
+                && inEffect.rootsOf(fault).stream()
+                    .allMatch(root -> inEffect.isGuess(root, fault)));
   }
 
   /** Returns whether a root cause explains a fault of another component only by a guess. */
   boolean isGuess(String cause, String component) {
     return !cause.equals(component)
         && faults.getOrDefault(component, List.of()).stream()
-            .anyMatch(
-                fault -> {
-                  List<Trouble> own =
-                      inEffect.rootsOf(fault).stream()
-                          .filter(root -> root.causeId().equals(cause))
-                          .toList();
-                  return !own.isEmpty()
-                      && own.stream().allMatch(root -> inEffect.isGuess(root, fault));
-                });
+            .anyMatch(fault -> {
+              List<Trouble> own =
+                  inEffect.rootsOf(fault).stream()
+                      .filter(root -> root.causeId().equals(cause))
+                      .toList();
+              return !own.isEmpty() && own.stream().allMatch(root -> inEffect.isGuess(root, fault));
+            });
   }
 
   /** Returns whether a dependency in the rules explains a fault of a component. */
   boolean followsDependency(String component) {
     return faults.getOrDefault(component, List.of()).stream()
-        .anyMatch(
-            fault ->
-                inEffect.graph.isExplainedBy(BlameRule.KNOWN_DEPENDENCY, fault)
-                    || inEffect.graph.isExplainedBy(BlameRule.UNSEEN_DEPENDENCY, fault)
-                    || (inEffect.graph.isExplainedBy(BlameRule.REPAIRED_CAUSE, fault)
-                        && !fault.component().position().isEntrance()));
+        .anyMatch(fault ->
+            inEffect.graph.isExplainedBy(BlameRule.KNOWN_DEPENDENCY, fault)
+                || inEffect.graph.isExplainedBy(BlameRule.UNSEEN_DEPENDENCY, fault)
+                || (inEffect.graph.isExplainedBy(BlameRule.REPAIRED_CAUSE, fault)
+                    && !fault.component().position().isEntrance()));
   }
 
   /** Returns the history with the causes that were found now. Unanswered checks keep theirs. */
@@ -205,25 +201,22 @@ final class Diagnosis {
     List<Trouble> explaining =
         upcoming.graph.troubles().stream()
             .filter(Diagnosis::isWaiting)
-            .filter(
-                cause ->
-                    upcoming
-                        .graph
-                        .effectsOf(cause)
-                        .anyMatch(
-                            effect ->
-                                isSymptomInEffect(effect)
-                                    && !isFurtherGuess(cause, effect)
-                                    && !isFurtherBackend(cause, effect)))
+            .filter(cause ->
+                upcoming
+                    .graph
+                    .effectsOf(cause)
+                    .anyMatch(effect ->
+                        isSymptomInEffect(effect)
+                            && !isFurtherGuess(cause, effect)
+                            && !isFurtherBackend(cause, effect)))
             .toList();
     // A fault whose own cause goes on waiting would take effect as a second cause.
     Stream<Trouble> due =
         explaining.stream()
-            .filter(
-                fault ->
-                    upcoming.rootsOf(fault).isEmpty()
-                        || upcoming.rootsOf(fault).stream()
-                            .anyMatch(root -> !isWaiting(root) || explaining.contains(root)));
+            .filter(fault ->
+                upcoming.rootsOf(fault).isEmpty()
+                    || upcoming.rootsOf(fault).stream()
+                        .anyMatch(root -> !isWaiting(root) || explaining.contains(root)));
     return Stream.of(due, confirmedAfterGap(), confirmedByCause())
         .flatMap(some -> some)
         .flatMap(trouble -> Stream.ofNullable(trouble.history()))
@@ -237,16 +230,14 @@ final class Diagnosis {
   private Stream<Trouble> confirmedAfterGap() {
     return inEffect.graph.roots().stream()
         .filter(root -> root.isUnseen() && isMeasuredCritical(root))
-        .filter(
-            root ->
-                inEffect
-                    .graph
-                    .effectsOf(root)
-                    .anyMatch(
-                        effect ->
-                            effect.isCritical()
-                                && isSymptomInEffect(effect)
-                                && isMeasuredCritical(effect)));
+        .filter(root ->
+            inEffect
+                .graph
+                .effectsOf(root)
+                .anyMatch(effect ->
+                    effect.isCritical()
+                        && isSymptomInEffect(effect)
+                        && isMeasuredCritical(effect)));
   }
 
   /**
@@ -257,11 +248,10 @@ final class Diagnosis {
     return upcoming.graph.troubles().stream()
         .filter(one -> isWaiting(one) && isSymptomInEffect(one))
         .filter(one -> one.countsFailures() && isMeasuredCritical(one))
-        .filter(
-            one ->
-                upcoming.rootsOf(one).stream()
-                    .anyMatch(
-                        root -> !root.isSymptom() && isMeasuredCritical(root) && !isWaiting(root)));
+        .filter(one ->
+            upcoming.rootsOf(one).stream()
+                .anyMatch(
+                    root -> !root.isSymptom() && isMeasuredCritical(root) && !isWaiting(root)));
   }
 
   /** While one address or backend is down, each of the others keeps its own hold time. */
@@ -290,12 +280,11 @@ final class Diagnosis {
         && Stream.concat(
                 isExplainedInEffect(symptom) ? roots.stream() : Stream.empty(),
                 lostInstancesBehind(symptom))
-            .anyMatch(
-                other ->
-                    other.check() != null
-                        && other.isCritical()
-                        && !isWaiting(other)
-                        && !other.component().equals(cause.component()));
+            .anyMatch(other ->
+                other.check() != null
+                    && other.isCritical()
+                    && !isWaiting(other)
+                    && !other.component().equals(cause.component()));
   }
 
   /**

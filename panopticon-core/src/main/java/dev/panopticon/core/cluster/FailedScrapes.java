@@ -53,20 +53,15 @@ record FailedScrapes(
     }
     return (isDown ? proxy(component).or(() -> kubernetes(component)) : Optional.<String>empty())
         .or(() -> neighbours(component))
-        .map(
-            proof ->
-                "cannot see %s: it does not answer scrapes, but %s"
-                    .formatted(Blindness.name(component), proof))
+        .map(proof ->
+            "cannot see %s: it does not answer scrapes, but %s"
+                .formatted(Blindness.name(component), proof))
         .or(() -> blindAgents(component))
-        .map(
-            reason ->
-                own.stream()
-                    .map(
-                        one ->
-                            isUnseen.test(one) && !staysWarning(component, one)
-                                ? one.asBlind(reason)
-                                : one)
-                    .toList());
+        .map(reason ->
+            own.stream()
+                .map(one ->
+                    isUnseen.test(one) && !staysWarning(component, one) ? one.asBlind(reason) : one)
+                .toList());
   }
 
   /** Evidence that machines work must not make any of their checks worse. */
@@ -76,12 +71,11 @@ record FailedScrapes(
 
   private Optional<String> proxy(Component component) {
     return component.position().proxies().stream()
-        .filter(
-            proxy ->
-                Symptoms.isSeenWorking(
-                    checksOf(component).stream()
-                        .filter(one -> proxy.checks().contains(one.check().id()))
-                        .toList()))
+        .filter(proxy ->
+            Symptoms.isSeenWorking(
+                checksOf(component).stream()
+                    .filter(one -> proxy.checks().contains(one.check().id()))
+                    .toList()))
         .reduce((earlier, later) -> later)
         .map(proxy -> proxy.id() + " sees it serve its requests");
   }
@@ -117,11 +111,10 @@ record FailedScrapes(
     List<Labels> down =
         scrapes(component)
             .flatMap(one -> one.check().queries().stream())
-            .flatMap(
-                query ->
-                    snapshot.answer(query) instanceof Answer.Samples found
-                        ? found.samples().stream()
-                        : Stream.<Sample>empty())
+            .flatMap(query ->
+                snapshot.answer(query) instanceof Answer.Samples found
+                    ? found.samples().stream()
+                    : Stream.<Sample>empty())
             .filter(one -> one.value() == 0)
             .map(Sample::labels)
             .toList();
@@ -141,11 +134,8 @@ record FailedScrapes(
             .components(topology.usersOf(component))
             .filter(user -> user.position().kind() != Kind.PROXY)
             .flatMap(user -> checksOf(user).stream())
-            .anyMatch(
-                one ->
-                    one.check().isSymptom()
-                        && one.rating() == Rating.CRITICAL
-                        && !lacksScrapes(one));
+            .anyMatch(one ->
+                one.check().isSymptom() && one.rating() == Rating.CRITICAL && !lacksScrapes(one));
   }
 
   /** If the unseen machines are a minority, they do not account for a critical rating. */

@@ -52,11 +52,10 @@ final class FaultPlaces {
     topology
         .components(topology.neededBy(start))
         .filter(one -> !one.representsMachines())
-        .map(
-            one ->
-                placesOfComponents.computeIfAbsent(
-                    List.of(id, one.id()),
-                    key -> counted(one, hosts.placesOf(checks(one.id())), id, hosts)))
+        .map(one ->
+            placesOfComponents.computeIfAbsent(
+                List.of(id, one.id()),
+                key -> counted(one, hosts.placesOf(checks(one.id())), id, hosts)))
         .forEach(places::addAll);
     return places;
   }

@@ -59,14 +59,13 @@ record FoundReason(Reason reason, Sample sample) {
     possible.values().forEach(reasons -> reasons.forEach(one -> queries.add(one.query())));
     Snapshot answers = source.fetch(queries);
     Map<String, FoundReason> found = new HashMap<>();
-    possible.forEach(
-        (id, reasons) -> {
-          Predicate<Sample> isRelevant = relevantTo(status.component(id).orElseThrow());
-          reasons.stream()
-              .flatMap(one -> in(answers, one, isRelevant).stream())
-              .findFirst()
-              .ifPresent(first -> found.put(id, first));
-        });
+    possible.forEach((id, reasons) -> {
+      Predicate<Sample> isRelevant = relevantTo(status.component(id).orElseThrow());
+      reasons.stream()
+          .flatMap(one -> in(answers, one, isRelevant).stream())
+          .findFirst()
+          .ifPresent(first -> found.put(id, first));
+    });
     return found;
   }
 
@@ -81,10 +80,8 @@ record FoundReason(Reason reason, Sample sample) {
             .map(one -> one.check().id())
             .toList();
     return cause.component().reasons().stream()
-        .filter(
-            one ->
-                failing.stream()
-                    .anyMatch(id -> one.checks().isEmpty() || one.checks().contains(id)))
+        .filter(one ->
+            failing.stream().anyMatch(id -> one.checks().isEmpty() || one.checks().contains(id)))
         .toList();
   }
 
@@ -158,17 +155,16 @@ record FoundReason(Reason reason, Sample sample) {
   private String filled(String text, boolean isCommand) {
     return PLACEHOLDER
         .matcher(text)
-        .replaceAll(
-            placeholder -> {
-              String label = placeholder.group(1);
-              if (label == null) {
-                return value();
-              }
-              String value = Text.abbreviate(sample.labels().value(label), MAX_LABEL_LENGTH);
-              boolean isFit = isCommand ? PLAIN.matcher(value).matches() : !value.isEmpty();
-              return Matcher.quoteReplacement(
-                  isFit ? Text.visible(value).replace('`', '\'') : label.toUpperCase(Locale.ROOT));
-            });
+        .replaceAll(placeholder -> {
+          String label = placeholder.group(1);
+          if (label == null) {
+            return value();
+          }
+          String value = Text.abbreviate(sample.labels().value(label), MAX_LABEL_LENGTH);
+          boolean isFit = isCommand ? PLAIN.matcher(value).matches() : !value.isEmpty();
+          return Matcher.quoteReplacement(
+              isFit ? Text.visible(value).replace('`', '\'') : label.toUpperCase(Locale.ROOT));
+        });
   }
 
   private String value() {

@@ -99,9 +99,8 @@ final class LostNodeFinder {
             isSeenByProxy
                 .or(isCountOfPlatform)
                 .or(check -> !nodesBehind(check, component).isEmpty())
-                .or(
-                    c ->
-                        c.evidence() == CheckStatus.Evidence.UNPROVED ? isAllLost : isExplained(c)))
+                .or(c ->
+                    c.evidence() == CheckStatus.Evidence.UNPROVED ? isAllLost : isExplained(c)))
         .toList();
   }
 
@@ -146,17 +145,16 @@ final class LostNodeFinder {
   private Loss lostNode(String node, Map<ComponentStatus, List<CheckStatus>> faults) {
     Map<String, Rating> own = new LinkedHashMap<>();
     List<String> explains = new ArrayList<>();
-    faults.forEach(
-        (component, checks) -> {
-          String id = component.component().id();
-          Rating otherwise =
-              component.troubled().isEmpty() ? status.diagnosis().blamedRating(id) : Rating.WARNING;
-          own.put(id, checks.isEmpty() ? otherwise : checks.get(0).rating());
-          if (checks.size() == component.troubled().stream().filter(Signs::isOwn).count()
-              || isOnlyLostProxy(component, checks)) {
-            explains.add(id);
-          }
-        });
+    faults.forEach((component, checks) -> {
+      String id = component.component().id();
+      Rating otherwise =
+          component.troubled().isEmpty() ? status.diagnosis().blamedRating(id) : Rating.WARNING;
+      own.put(id, checks.isEmpty() ? otherwise : checks.get(0).rating());
+      if (checks.size() == component.troubled().stream().filter(Signs::isOwn).count()
+          || isOnlyLostProxy(component, checks)) {
+        explains.add(id);
+      }
+    });
     List<String> affected =
         status.cluster().ratings(own).components().entrySet().stream()
             .filter(rated -> !rated.getValue().isHealthy() && !own.containsKey(rated.getKey()))

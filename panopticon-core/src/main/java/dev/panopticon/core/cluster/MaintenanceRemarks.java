@@ -42,9 +42,8 @@ final class MaintenanceRemarks {
       }
     }
     List<String> remarks = new ArrayList<>();
-    excused.forEach(
-        (summary, ids) ->
-            remarks.add(ClusterExplanation.ComponentReasons.abbreviatedList(ids) + ": " + summary));
+    excused.forEach((summary, ids) ->
+        remarks.add(ClusterExplanation.ComponentReasons.abbreviatedList(ids) + ": " + summary));
     for (NodeMaintenance one : maintenance) {
       if (!at.isBefore(one.to())) {
         remarks.add("the maintenance of %s ended at %s".formatted(one.node(), one.end(at)));

@@ -53,11 +53,10 @@ final class MissingMetrics {
     }
     return question.inputs().stream()
         .map(input -> input.alternatives().get(0))
-        .filter(
-            query ->
-                snapshot.answer(query) instanceof Answer.Samples found
-                    && found.samples().isEmpty()
-                    && !found.isPartial())
+        .filter(query ->
+            snapshot.answer(query) instanceof Answer.Samples found
+                && found.samples().isEmpty()
+                && !found.isPartial())
         .flatMap(query -> needed.getOrDefault(query, List.of()).stream())
         .toList();
   }

@@ -23,13 +23,10 @@ final class NeededReads {
           .filter(check -> !own.isEmpty() && check.question().absent().isPresent())
           .flatMap(check -> check.question().inputs().stream())
           .map(input -> input.alternatives().get(0))
-          .forEach(
-              query ->
-                  reads.put(
-                      query,
-                      QueryFacts.of(query.text()).metrics().stream()
-                          .filter(own::contains)
-                          .toList()));
+          .forEach(query ->
+              reads.put(
+                  query,
+                  QueryFacts.of(query.text()).metrics().stream().filter(own::contains).toList()));
       reads.values().removeIf(List::isEmpty);
       byComponent.put(component.id(), Map.copyOf(reads));
     }

@@ -86,10 +86,8 @@ final class NodeOutages {
       return Set.of();
     }
     return losses.entrySet().stream()
-        .filter(
-            loss ->
-                starts(check, component)
-                    .anyMatch(one -> Timing.followsAtOnce(loss.getValue(), one)))
+        .filter(loss ->
+            starts(check, component).anyMatch(one -> Timing.followsAtOnce(loss.getValue(), one)))
         .map(Map.Entry::getKey)
         .filter(node -> mayNeed(component.component(), node))
         .collect(Collectors.toSet());

@@ -40,10 +40,8 @@ record OwnedBackends(Cluster cluster, Map<String, List<CheckStatus>> checks) {
             Rating max = maxRating(service, copy.check(), original);
             copy.voters().stream()
                 .filter(voter -> voter.vote() != Vote.SILENT && voter.vote() != Vote.UNKNOWN)
-                .forEach(
-                    voter ->
-                        byOwners.merge(
-                            voter.voter(), Rating.best(voter.rating(), max), Rating::worst));
+                .forEach(voter ->
+                    byOwners.merge(voter.voter(), Rating.best(voter.rating(), max), Rating::worst));
           }
         }
       }

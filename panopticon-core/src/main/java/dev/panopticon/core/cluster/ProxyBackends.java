@@ -152,15 +152,13 @@ final class ProxyBackends {
   Stream<Trouble> ofEntrances(Trouble fault) {
     Topology topology = cluster.topology();
     return probeOf(fault).stream()
-        .flatMap(
-            probe ->
-                topology
-                    .components(topology.usedBy(probe))
-                    .filter(used -> !used.position().isBehind(probe.id())))
-        .filter(
-            used ->
-                used.sharesStackWith(fault.component())
-                    || fault.component().position().isBehind(used.id()))
+        .flatMap(probe ->
+            topology
+                .components(topology.usedBy(probe))
+                .filter(used -> !used.position().isBehind(probe.id())))
+        .filter(used ->
+            used.sharesStackWith(fault.component())
+                || fault.component().position().isBehind(used.id()))
         .flatMap(related::of)
         .filter(one -> one.isOf(Kind.PROXY) ? !one.isSymptom() : one.isOf(Kind.PLATFORM))
         .filter(one -> one.isOpen() && one.isAsBadAs(fault));
@@ -204,11 +202,10 @@ final class ProxyBackends {
     return topology
         .components(topology.usedBy(fault.component()))
         .filter(used -> !used.position().isBehind(fault.component().id()))
-        .noneMatch(
-            used ->
-                (fault.isOf(Kind.PROBE) && used.position().kind() == Kind.PROXY)
-                    ? isOfWholeProxy && used.equals(cause.component())
-                    : leadsTo(used, cause));
+        .noneMatch(used ->
+            (fault.isOf(Kind.PROBE) && used.position().kind() == Kind.PROXY)
+                ? isOfWholeProxy && used.equals(cause.component())
+                : leadsTo(used, cause));
   }
 
   private boolean leadsTo(Component from, Trouble cause) {
@@ -262,16 +259,13 @@ final class ProxyBackends {
     String copy = Position.Proxy.copyId(fault.component().id(), original.id());
     return service.position().proxies().stream()
         .filter(proxy -> proxy.id().equals(fault.component().id()))
-        .flatMap(
-            proxy ->
-                checks.getOrDefault(service.id(), List.of()).stream()
-                    .filter(one -> proxy.checks().contains(one.check().id()))
-                    .filter(
-                        one ->
-                            fault.isOf(Kind.PROBE)
-                                || one.check().id().equals(copy)
-                                || (original.requests().isEmpty()
-                                    && !proxy.checks().contains(copy))))
+        .flatMap(proxy ->
+            checks.getOrDefault(service.id(), List.of()).stream()
+                .filter(one -> proxy.checks().contains(one.check().id()))
+                .filter(one ->
+                    fault.isOf(Kind.PROBE)
+                        || one.check().id().equals(copy)
+                        || (original.requests().isEmpty() && !proxy.checks().contains(copy))))
         .filter(one -> one.check().voters().by().equals(original.voters().by()))
         .toList();
   }

@@ -87,14 +87,13 @@ final class RelatedTroubles {
                     edges == Topology.Edges.POSSIBLE
                         ? withoutPeers(fault, beyondSymptoms)
                         : troubled))
-        .forEach(
-            (component, sufficient) -> {
-              for (Trouble trouble : byComponent.getOrDefault(component, List.of())) {
-                if (!sufficient.isWorseThan(trouble.rating())) {
-                  found.add(trouble);
-                }
-              }
-            });
+        .forEach((component, sufficient) -> {
+          for (Trouble trouble : byComponent.getOrDefault(component, List.of())) {
+            if (!sufficient.isWorseThan(trouble.rating())) {
+              found.add(trouble);
+            }
+          }
+        });
     return found.stream();
   }
 

@@ -175,9 +175,8 @@ final class RootCauseFinder {
       }
     }
     List<String> reasons = new ArrayList<>();
-    failures.forEach(
-        (cause, checks) ->
-            reasons.add(Text.count(checks, "check is", "checks are") + " not answered: " + cause));
+    failures.forEach((cause, checks) ->
+        reasons.add(Text.count(checks, "check is", "checks are") + " not answered: " + cause));
     List<CheckStatus> checks = statuses.stream().flatMap(s -> s.checks().stream()).toList();
     boolean areRejected = !checks.isEmpty() && checks.stream().allMatch(CheckStatus::isRejected);
     if (!proved

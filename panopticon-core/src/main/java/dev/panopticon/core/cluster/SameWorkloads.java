@@ -88,14 +88,13 @@ final class SameWorkloads {
         about.forEach(one -> found.computeIfAbsent(one, key -> new ArrayList<>()).add(trouble));
       }
     }
-    found.forEach(
-        (workload, all) ->
-            reports
-                .computeIfAbsent(workload, key -> new HashMap<>())
-                .put(
-                    component,
-                    new Report(
-                        all, own.getOrDefault(workload, Closeness.RATES_ALL), found.size() == 1)));
+    found.forEach((workload, all) ->
+        reports
+            .computeIfAbsent(workload, key -> new HashMap<>())
+            .put(
+                component,
+                new Report(
+                    all, own.getOrDefault(workload, Closeness.RATES_ALL), found.size() == 1)));
   }
 
   /** Returns the troubles that a fault repeats; none if it says more about any workload. */

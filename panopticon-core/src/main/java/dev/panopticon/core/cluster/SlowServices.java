@@ -43,11 +43,10 @@ final class SlowServices {
   Stream<Trouble> awaitedBy(Trouble fault) {
     return slow.stream()
         .filter(one -> topology.mayNeed(fault.component(), one.component()))
-        .filter(
-            one ->
-                Timing.isKnownCause(one, fault)
-                    || failuresLike(fault)
-                        .anyMatch(own -> Timing.isKnownCause(one, own) || mayTimeOut(one, own)));
+        .filter(one ->
+            Timing.isKnownCause(one, fault)
+                || failuresLike(fault)
+                    .anyMatch(own -> Timing.isKnownCause(one, own) || mayTimeOut(one, own)));
   }
 
   /**
@@ -105,10 +104,9 @@ final class SlowServices {
             .orElse(null);
     return latency
         .failingVoters()
-        .anyMatch(
-            voter ->
-                !(rule instanceof LatencyRule ofLatency)
-                    || voter.value().orElse(0) >= 2 * ofLatency.limits().healthy()
-                    || hasJustDoubled(voter));
+        .anyMatch(voter ->
+            !(rule instanceof LatencyRule ofLatency)
+                || voter.value().orElse(0) >= 2 * ofLatency.limits().healthy()
+                || hasJustDoubled(voter));
   }
 }

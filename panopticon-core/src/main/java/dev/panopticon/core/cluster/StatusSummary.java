@@ -243,12 +243,11 @@ public final class StatusSummary {
     Set<String> behind = new HashSet<>();
     status.cluster().components().stream()
         .filter(one -> !isProbe(one))
-        .forEach(
-            one ->
-                one.dependencies().stream()
-                    .filter(edge -> !edge.impact().equals(Impact.none()))
-                    .filter(edge -> !status.cluster().topology().areOnCycle(one.id(), edge.on()))
-                    .forEach(edge -> behind.add(edge.on())));
+        .forEach(one ->
+            one.dependencies().stream()
+                .filter(edge -> !edge.impact().equals(Impact.none()))
+                .filter(edge -> !status.cluster().topology().areOnCycle(one.id(), edge.on()))
+                .forEach(edge -> behind.add(edge.on())));
     List<String> front =
         status.components().stream()
             .filter(one -> one.service() == ServiceState.WORKING && !isInner(one.component()))
@@ -284,11 +283,10 @@ public final class StatusSummary {
           .filter(check -> check.check().isSymptom() && check.isAnswered())
           .filter(check -> check.rating() != Rating.UNKNOWN)
           // Without a counter, a missing instance says nothing about what users get.
-          .filter(
-              check ->
-                  check.rating() == Rating.CRITICAL
-                      || Signs.provesFault(check)
-                      || !new Unmeasured(status).hasNoSeries(check.check()))
+          .filter(check ->
+              check.rating() == Rating.CRITICAL
+                  || Signs.provesFault(check)
+                  || !new Unmeasured(status).hasNoSeries(check.check()))
           .forEach(check -> symptoms.add(new Symptom(one, check)));
     }
     Comparator<Symptom> order =
@@ -310,10 +308,9 @@ public final class StatusSummary {
     CheckStatus check =
         symptom.component().checks().stream()
             .map(CheckStatus::measured)
-            .filter(
-                one ->
-                    Signs.isAllDown(one)
-                        || (isSilent && one.check().isUp() && CheckClauses.gone(one) > 0))
+            .filter(one ->
+                Signs.isAllDown(one)
+                    || (isSilent && one.check().isUp() && CheckClauses.gone(one) > 0))
             .findFirst()
             .orElse(symptom.check());
     if (CheckClauses.hasImproved(check) && servesAgain(symptom.component())) {
@@ -322,14 +319,13 @@ public final class StatusSummary {
     String prefix = status.service() == ServiceState.FAILING ? "users are affected: " : "";
     return failedShare(check)
         .map(share -> "%s %% of the requests to %s fail".formatted(share, id))
-        .orElseGet(
-            () ->
-                prefix
-                    + new CheckClauses(
-                            name(symptom.component().component()),
-                            this::isOnLiveMachine,
-                            symptom.component().component().position())
-                        .of(check));
+        .orElseGet(() ->
+            prefix
+                + new CheckClauses(
+                        name(symptom.component().component()),
+                        this::isOnLiveMachine,
+                        symptom.component().component().position())
+                    .of(check));
   }
 
   private static boolean servesAgain(ComponentStatus component) {

@@ -26,10 +26,9 @@ final class Symptoms {
     List<CheckStatus> scrapes = checks.stream().filter(one -> one.check().isUp()).toList();
     return !scrapes.isEmpty()
         && scrapes.stream()
-            .allMatch(
-                one ->
-                    one.check().exporter().isEmpty()
-                        && one.votes().filter(votes -> votes.expected() == 0).isPresent());
+            .allMatch(one ->
+                one.check().exporter().isEmpty()
+                    && one.votes().filter(votes -> votes.expected() == 0).isPresent());
   }
 
   /** Returns whether a symptom is measured as not healthy, even if a hold time delays that. */
@@ -76,9 +75,8 @@ final class Symptoms {
             .collect(Collectors.toSet());
     boolean isInDoubt =
         components.stream()
-            .anyMatch(
-                component ->
-                    hasBadSymptom(component.checks()) || mayKeepUsersOut(component, working));
+            .anyMatch(component ->
+                hasBadSymptom(component.checks()) || mayKeepUsersOut(component, working));
     return !working.isEmpty() && !isInDoubt ? ServiceState.WORKING : ServiceState.NOT_MEASURED;
   }
 

@@ -41,11 +41,10 @@ record TimedOutProbes(Set<Query> scrapes, Map<Query, Selector> selectors) {
     for (Component component : scrapes.isEmpty() ? List.<Component>of() : cluster.components()) {
       component.checks().stream()
           .flatMap(check -> check.queries().stream())
-          .filter(
-              query ->
-                  scrapes.contains(query)
-                      || Stream.of(Conventions.PROBE_SUCCESS, DURATION)
-                          .anyMatch(QueryFacts.of(query.text())::isSelectorOf))
+          .filter(query ->
+              scrapes.contains(query)
+                  || Stream.of(Conventions.PROBE_SUCCESS, DURATION)
+                      .anyMatch(QueryFacts.of(query.text())::isSelectorOf))
           .filter(query -> CountedTargets.isPlain(query.text()))
           .forEach(query -> selectors.put(query, Selector.parse(query.text())));
     }
@@ -65,14 +64,12 @@ record TimedOutProbes(Set<Query> scrapes, Map<Query, Selector> selectors) {
       return snapshot;
     }
     Map<Query, Answer> answers = new LinkedHashMap<>(snapshot.answers());
-    selectors.forEach(
-        (query, selector) -> {
-          List<Sample> added =
-              results.stream().filter(one -> selector.matches(one.labels())).toList();
-          if (!added.isEmpty()) {
-            answers.computeIfPresent(query, (same, answer) -> with(added, answer));
-          }
-        });
+    selectors.forEach((query, selector) -> {
+      List<Sample> added = results.stream().filter(one -> selector.matches(one.labels())).toList();
+      if (!added.isEmpty()) {
+        answers.computeIfPresent(query, (same, answer) -> with(added, answer));
+      }
+    });
     return snapshot.with(answers);
   }
 
@@ -91,9 +88,8 @@ record TimedOutProbes(Set<Query> scrapes, Map<Query, Selector> selectors) {
 
   private List<Sample> results(Snapshot snapshot) {
     Map<Labels, Sample> timedOut = new LinkedHashMap<>();
-    scrapes.forEach(
-        up ->
-            HangingExporters.timedOut(up, snapshot).forEach(one -> timedOut.put(target(one), one)));
+    scrapes.forEach(up ->
+        HangingExporters.timedOut(up, snapshot).forEach(one -> timedOut.put(target(one), one)));
     if (timedOut.isEmpty()) {
       return List.of();
     }
@@ -102,22 +98,20 @@ record TimedOutProbes(Set<Query> scrapes, Map<Query, Selector> selectors) {
     for (Query up : scrapes) {
       HangingExporters.samples(snapshot.answer(up)).stream()
           .filter(one -> one.value() == 1)
-          .forEach(
-              one -> {
-                jobs.add(one.labels().value("job"));
-                answered.add(probe(one));
-              });
+          .forEach(one -> {
+            jobs.add(one.labels().value("job"));
+            answered.add(probe(one));
+          });
     }
     return timedOut.values().stream()
         // If the same probe is made elsewhere, the job has several exporters, and this one is cut
         // off.
         .filter(one -> jobs.contains(one.labels().value("job")) && !answered.contains(probe(one)))
-        .flatMap(
-            one ->
-                Stream.of(
-                    sample(one, "up", 1),
-                    sample(one, Conventions.PROBE_SUCCESS, 0),
-                    sample(one, DURATION, one.value())))
+        .flatMap(one ->
+            Stream.of(
+                sample(one, "up", 1),
+                sample(one, Conventions.PROBE_SUCCESS, 0),
+                sample(one, DURATION, one.value())))
         .toList();
   }
 

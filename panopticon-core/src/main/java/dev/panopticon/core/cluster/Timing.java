@@ -134,10 +134,8 @@ final class Timing {
     return cause == null || effect == null
         ? Stream.empty()
         : effect.causes().stream()
-            .filter(
-                known ->
-                    known.component().equals(cause.component())
-                        && known.check().equals(cause.check()));
+            .filter(known ->
+                known.component().equals(cause.component()) && known.check().equals(cause.check()));
   }
 
   /**

@@ -311,11 +311,10 @@ final class Troubles {
             related
                 .of(symptom.component())
                 .filter(own -> own.isOwn() && own.isOfScrapes() && own.isAsBadAs(symptom))
-                .anyMatch(
-                    own ->
-                        BlameRule.KNOWN_DEPENDENCY.causes(own, this).isEmpty()
-                            && BlameRule.BROKEN_MACHINE.causes(own, this).isEmpty()
-                            && BlameRule.BLOCKED_SERVICE.causes(own, this).isEmpty()));
+                .anyMatch(own ->
+                    BlameRule.KNOWN_DEPENDENCY.causes(own, this).isEmpty()
+                        && BlameRule.BROKEN_MACHINE.causes(own, this).isEmpty()
+                        && BlameRule.BLOCKED_SERVICE.causes(own, this).isEmpty()));
   }
 
   /**
@@ -345,14 +344,11 @@ final class Troubles {
     }
     return ofDns.stream()
         .filter(dns -> !dns.component().equals(system) && dns.component().sharesStackWith(system))
-        .filter(
-            dns ->
-                own.stream()
-                    .filter(Trouble::isOfExporter)
-                    .anyMatch(
-                        exporter ->
-                            Timing.followsAtOnce(dns, exporter)
-                                || Timing.isKnownCause(dns, exporter)));
+        .filter(dns ->
+            own.stream()
+                .filter(Trouble::isOfExporter)
+                .anyMatch(exporter ->
+                    Timing.followsAtOnce(dns, exporter) || Timing.isKnownCause(dns, exporter)));
   }
 
   private boolean followsFrom(Trouble cause, Trouble down) {

@@ -64,11 +64,10 @@ final class Unmeasured {
         .discovery()
         .map(Discovery::unratedProtocols)
         .orElse(Map.of())
-        .forEach(
-            (protocol, ids) ->
-                clauses.add(
-                    "no rule rates the %s requests of %s (run `panopticon init --update`)"
-                        .formatted(protocol, names(ids))));
+        .forEach((protocol, ids) ->
+            clauses.add(
+                "no rule rates the %s requests of %s (run `panopticon init --update`)"
+                    .formatted(protocol, names(ids))));
     if (!guessed.isEmpty()) {
       clauses.add("the failures of " + names(guessed) + " have no counter so far");
     }
@@ -201,10 +200,8 @@ final class Unmeasured {
         .cluster()
         .component(id)
         .map(Component::checks)
-        .filter(
-            checks ->
-                checks.stream().anyMatch(Check::isSymptom)
-                    && checks.stream().noneMatch(Check::isUp))
+        .filter(checks ->
+            checks.stream().anyMatch(Check::isSymptom) && checks.stream().noneMatch(Check::isUp))
         .isPresent();
   }
 
@@ -259,11 +256,10 @@ final class Unmeasured {
             .toList();
     return !ofFailures.isEmpty()
         && ofFailures.stream()
-            .allMatch(
-                one ->
-                    one.measured().rating().isHealthy()
-                        && !one.isRecorded()
-                        && !hasFailureCounter(one.check()));
+            .allMatch(one ->
+                one.measured().rating().isHealthy()
+                    && !one.isRecorded()
+                    && !hasFailureCounter(one.check()));
   }
 
   private static boolean isAnyRequired(List<CheckStatus> checks) {
@@ -309,12 +305,11 @@ final class Unmeasured {
     return check
         .requests()
         .flatMap(RatedRequests::guard)
-        .filter(
-            guard ->
-                !guard.series().selections().isEmpty()
-                    || (status.scenario().snapshot().answer(guard.failures())
-                            instanceof Answer.Samples found
-                        && !found.samples().isEmpty()))
+        .filter(guard ->
+            !guard.series().selections().isEmpty()
+                || (status.scenario().snapshot().answer(guard.failures())
+                        instanceof Answer.Samples found
+                    && !found.samples().isEmpty()))
         .isPresent();
   }
 

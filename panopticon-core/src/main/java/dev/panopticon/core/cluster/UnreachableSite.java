@@ -93,11 +93,10 @@ record UnreachableSite(
 
   private boolean lacksListOfWorkloads(Component component) {
     return own(component)
-        .anyMatch(
-            one ->
-                Signs.readsStateMetrics(one.check())
-                    && !one.rating().isHealthy()
-                    && !Signs.provesFault(one));
+        .anyMatch(one ->
+            Signs.readsStateMetrics(one.check())
+                && !one.rating().isHealthy()
+                && !Signs.provesFault(one));
   }
 
   private Stream<VoterStatus> downTargets(Component component) {

@@ -149,12 +149,10 @@ final class UnreachedServices {
             .filter(one -> one.check() != null && Signs.isProbe(one.check().check()))
             .filter(one -> one.rating() == Rating.CRITICAL)
             .flatMap(one -> one.since().stream())
-            .anyMatch(
-                since ->
-                    own.stream()
-                        .filter(
-                            check -> !since.plus(Signs.shortestRange(check.check())).isAfter(at))
-                        .anyMatch(Symptoms::seesTraffic))
+            .anyMatch(since ->
+                own.stream()
+                    .filter(check -> !since.plus(Signs.shortestRange(check.check())).isAfter(at))
+                    .anyMatch(Symptoms::seesTraffic))
         && own.stream()
             .flatMap(check -> check.voters().stream())
             .noneMatch(

@@ -103,12 +103,11 @@ public record Coverage(
   public static List<Selection> selections(Stream<Check> checks) {
     // The later queries of a symptom repeat its job, or read the series of callers.
     return checks
-        .flatMap(
-            one ->
-                (one.isSymptom()
-                        ? one.question().inputs().get(0).alternatives().stream()
-                        : one.queries().stream())
-                    .map(query -> one.exclusion().removeFrom(query.text())))
+        .flatMap(one ->
+            (one.isSymptom()
+                    ? one.question().inputs().get(0).alternatives().stream()
+                    : one.queries().stream())
+                .map(query -> one.exclusion().removeFrom(query.text())))
         .distinct()
         .flatMap(Coverage::selections)
         .distinct()
@@ -170,9 +169,8 @@ public record Coverage(
     return targets.stream()
         .flatMap(check -> check.queries().stream())
         .map(snapshot::answer)
-        .flatMap(
-            answer ->
-                answer instanceof Answer.Samples found ? found.samples().stream() : Stream.of())
+        .flatMap(answer ->
+            answer instanceof Answer.Samples found ? found.samples().stream() : Stream.of())
         .map(Sample::labels)
         .toList();
   }

@@ -54,12 +54,11 @@ record Measurement(VoterStatus voter, double value, Optional<Limit> limit) {
         .max(
             Comparator.comparing(VoterStatus::rating)
                 .thenComparingDouble(voter -> voter.value().orElse(0)))
-        .flatMap(
-            worst -> {
-              boolean isNamed = voters.size() == 1 && fault.endsWith(" " + name(worst));
-              String place = isNamed ? "" : place(check, name(worst)).strip();
-              return worst.finding().map(words -> place.isEmpty() ? words : place + ", " + words);
-            });
+        .flatMap(worst -> {
+          boolean isNamed = voters.size() == 1 && fault.endsWith(" " + name(worst));
+          String place = isNamed ? "" : place(check, name(worst)).strip();
+          return worst.finding().map(words -> place.isEmpty() ? words : place + ", " + words);
+        });
   }
 
   /** Names the worst voter of a check that compares several queries, and so has no single value. */

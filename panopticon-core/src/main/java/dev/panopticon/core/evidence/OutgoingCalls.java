@@ -36,9 +36,8 @@ public final class OutgoingCalls {
   public static Set<Query> queries(List<Check> checks) {
     Set<Query> queries = new LinkedHashSet<>();
     targets(checks)
-        .ifPresent(
-            own ->
-                Conventions.CLIENT_COUNTERS.forEach(counter -> queries.add(query(counter, own))));
+        .ifPresent(own ->
+            Conventions.CLIENT_COUNTERS.forEach(counter -> queries.add(query(counter, own))));
     return queries;
   }
 

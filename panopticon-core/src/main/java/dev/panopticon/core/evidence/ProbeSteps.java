@@ -58,14 +58,10 @@ public final class ProbeSteps {
       }
     }
     return addresses.entrySet().stream()
-        .map(
-            step ->
-                Text.plural(
-                            step.getValue().size(),
-                            "the probe of %s fails",
-                            "the probes of %s fail")
-                        .formatted(Text.and(step.getValue()))
-                    + step.getKey())
+        .map(step ->
+            Text.plural(step.getValue().size(), "the probe of %s fails", "the probes of %s fail")
+                    .formatted(Text.and(step.getValue()))
+                + step.getKey())
         .reduce((one, next) -> one + "; " + next);
   }
 

@@ -35,11 +35,10 @@ public final class RefillingWindows {
         && measured.gaps().contains(Answer.Gap.REFILLING)
         && measured.check().queries().stream()
             .map(snapshot::answer)
-            .allMatch(
-                answer ->
-                    !(answer instanceof Answer.Failed failed)
-                        || (failed.trouble() == Answer.Trouble.REJECTED
-                            && failed.gap() == Answer.Gap.REFILLING));
+            .allMatch(answer ->
+                !(answer instanceof Answer.Failed failed)
+                    || (failed.trouble() == Answer.Trouble.REJECTED
+                        && failed.gap() == Answer.Gap.REFILLING));
   }
 
   /** Returns how long a source may need to fill the ranges of a check, each after an offset. */
@@ -47,11 +46,10 @@ public final class RefillingWindows {
     return check
         .requests()
         .map(requests -> requests.rule().window())
-        .orElseGet(
-            () ->
-                check.queries().stream()
-                    .map(query -> QueryFacts.of(query.text()).longest().multipliedBy(2))
-                    .reduce(Duration.ZERO, (one, other) -> one.compareTo(other) > 0 ? one : other));
+        .orElseGet(() ->
+            check.queries().stream()
+                .map(query -> QueryFacts.of(query.text()).longest().multipliedBy(2))
+                .reduce(Duration.ZERO, (one, other) -> one.compareTo(other) > 0 ? one : other));
   }
 
   private static boolean isRefilling(CheckStatus check) {

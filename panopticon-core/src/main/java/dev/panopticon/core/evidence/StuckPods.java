@@ -202,14 +202,11 @@ public final class StuckPods {
     Map<List<String>, Map<State, Integer>> byVoter = new HashMap<>();
     samples(check.question().inputs().get(0).alternatives().stream())
         .map(Sample::labels)
-        .forEach(
-            labels ->
-                describedBy(labels)
-                    .map(workloads::get)
-                    .ifPresent(
-                        states ->
-                            byVoter.put(
-                                check.voters().by().stream().map(labels::value).toList(), states)));
+        .forEach(labels ->
+            describedBy(labels)
+                .map(workloads::get)
+                .ifPresent(states ->
+                    byVoter.put(check.voters().by().stream().map(labels::value).toList(), states)));
     return !byVoter.isEmpty()
         && measured.voters().stream()
             .anyMatch(voter -> test.test(voter, byVoter.getOrDefault(voter.identity(), Map.of())));
@@ -219,12 +216,11 @@ public final class StuckPods {
   private static Optional<List<String>> describedBy(Labels series) {
     String owner = series.value("owner_name");
     return Workload.describedBy(series)
-        .or(
-            () ->
-                Optional.of(
-                        new Workload(
-                            series.value(Conventions.NAMESPACE_LABEL), Workload.DEPLOYMENT, owner))
-                    .filter(any -> !owner.isEmpty()))
+        .or(() ->
+            Optional.of(
+                    new Workload(
+                        series.value(Conventions.NAMESPACE_LABEL), Workload.DEPLOYMENT, owner))
+                .filter(any -> !owner.isEmpty()))
         .map(Workload::asNamedByPods)
         .map(StuckPods::key);
   }

@@ -15,13 +15,10 @@ public record SwitchedOff(String path, List<List<Query>> needed) {
   public boolean hasMetrics(Snapshot snapshot) {
     return !needed.isEmpty()
         && needed.stream()
-            .allMatch(
-                input ->
-                    input.stream()
-                        .map(snapshot::answer)
-                        .anyMatch(
-                            answer ->
-                                answer instanceof Answer.Samples found
-                                    && !found.samples().isEmpty()));
+            .allMatch(input ->
+                input.stream()
+                    .map(snapshot::answer)
+                    .anyMatch(answer ->
+                        answer instanceof Answer.Samples found && !found.samples().isEmpty()));
   }
 }

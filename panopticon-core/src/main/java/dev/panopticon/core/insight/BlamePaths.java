@@ -144,13 +144,12 @@ public final class BlamePaths {
   private List<Step> route(String from, String cause) {
     return route(from, cause, Set.of(Impact.none(), Impact.maybe()))
         .or(() -> route(from, cause, Set.of(Impact.none())))
-        .orElseGet(
-            () ->
-                List.of(
-                    new Step(
-                        cause,
-                        find(cause).rating(),
-                        find(from).isExplainedByGuess() ? Impact.maybe().word() : "")));
+        .orElseGet(() ->
+            List.of(
+                new Step(
+                    cause,
+                    find(cause).rating(),
+                    find(from).isExplainedByGuess() ? Impact.maybe().word() : "")));
   }
 
   private Optional<List<Step>> route(String from, String cause, Set<Impact> avoided) {
@@ -189,10 +188,9 @@ public final class BlamePaths {
   private ComponentStatus find(String component) {
     return status
         .component(component)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "%s has no component '%s'".formatted(status.cluster(), component)));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "%s has no component '%s'".formatted(status.cluster(), component)));
   }
 
   /**
@@ -249,17 +247,15 @@ public final class BlamePaths {
             .filter(check -> !check.rating().isHealthy())
             .max(Comparator.comparing(CheckStatus::rating));
     return worst
-        .map(
-            check ->
-                component.flatMap(last -> last.fault(check)).orElse(check.check().id())
-                    + ": "
-                    + check.summary())
-        .or(
-            () ->
-                status.rootCauses().stream()
-                    .filter(cause -> cause.id().equals(end))
-                    .flatMap(cause -> cause.reasons().stream())
-                    .findFirst());
+        .map(check ->
+            component.flatMap(last -> last.fault(check)).orElse(check.check().id())
+                + ": "
+                + check.summary())
+        .or(() ->
+            status.rootCauses().stream()
+                .filter(cause -> cause.id().equals(end))
+                .flatMap(cause -> cause.reasons().stream())
+                .findFirst());
   }
 
   /** Finds the next component on the path of each affected one. */

@@ -186,10 +186,9 @@ public final class FaultTolerance {
     all.forEach(component -> component.group().ifPresent(g -> members.addAll(g.members())));
     List<String> indirect =
         all.stream()
-            .filter(
-                one ->
-                    one.atMost().orElse(Rating.CRITICAL) != Rating.CRITICAL
-                        || members.contains(one.id()))
+            .filter(one ->
+                one.atMost().orElse(Rating.CRITICAL) != Rating.CRITICAL
+                    || members.contains(one.id()))
             .map(Component::id)
             .toList();
     Set<String> survived = survived(indirect, now, model).collect(Collectors.toSet());

@@ -127,10 +127,8 @@ final class InterchangeableNodes {
       if (parts.size() == 1) {
         addToNodes(Objects.requireNonNull(whole.get(parts.get(0).vote())), parts.get(0).nodes());
       } else {
-        parts.forEach(
-            part ->
-                addStatement(
-                    List.of(votes, part.vote()), part.nodes(), Voters.identity(part.voter())));
+        parts.forEach(part ->
+            addStatement(List.of(votes, part.vote()), part.nodes(), Voters.identity(part.voter())));
       }
     }
   }
@@ -176,11 +174,10 @@ final class InterchangeableNodes {
   private void addSeries(Object fixedPart, Labels series) {
     List<Object> fixed = new ArrayList<>(List.of(fixedPart));
     List<String> values = new ArrayList<>();
-    series.forEach(
-        (name, value) -> {
-          fixed.add(name);
-          values.add(value);
-        });
+    series.forEach((name, value) -> {
+      fixed.add(name);
+      values.add(value);
+    });
     addStatement(fixed, List.of(), values);
   }
 

@@ -67,14 +67,9 @@ public record LostNode(
   public static List<LostNode> in(ClusterStatus status) {
     return status.causes().stream()
         .flatMap(cause -> cause.byNode().stream())
-        .map(
-            one ->
-                new LostNode(
-                    one.nodes().get(0),
-                    one.rating(),
-                    one.components(),
-                    one.affected(),
-                    one.explains()))
+        .map(one ->
+            new LostNode(
+                one.nodes().get(0), one.rating(), one.components(), one.affected(), one.explains()))
         .toList();
   }
 }

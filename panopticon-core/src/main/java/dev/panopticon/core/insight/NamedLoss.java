@@ -55,9 +55,8 @@ final class NamedLoss {
   /** Returns whether an earlier change has removed the samples of this host. */
   private boolean isLostAlready(String host) {
     Map<Query, Answer> lost = new LinkedHashMap<>(before.snapshot().answers());
-    lost.replaceAll(
-        (query, answer) ->
-            answer instanceof Answer.Samples samples ? Answer.of(samples.lost()) : answer);
+    lost.replaceAll((query, answer) ->
+        answer instanceof Answer.Samples samples ? Answer.of(samples.lost()) : answer);
     return new NodeLoss(before.cluster(), before.snapshot().with(lost), hosts).isKnown(host);
   }
 
@@ -143,9 +142,8 @@ final class NamedLoss {
 
   private static Scenario failing(Scenario scenario, Set<Query> except, Answer failure) {
     Map<Query, Answer> answers = new LinkedHashMap<>(scenario.snapshot().answers());
-    answers.replaceAll(
-        (query, answer) ->
-            answer instanceof Answer.Samples && !except.contains(query) ? failure : answer);
+    answers.replaceAll((query, answer) ->
+        answer instanceof Answer.Samples && !except.contains(query) ? failure : answer);
     return scenario.withSnapshot(scenario.snapshot().with(answers));
   }
 }

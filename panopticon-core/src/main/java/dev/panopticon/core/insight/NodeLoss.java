@@ -120,12 +120,11 @@ final class NodeLoss {
       return;
     }
     rateParts(check, snapshot, sampleNodes::hosts, host -> !NodeIndex.isAnyIn(host, hosts))
-        .forEach(
-            (host, status) -> {
-              if (status.votes().filter(votes -> isStanding(check, votes)).isPresent()) {
-                host.forEach(hosts::set);
-              }
-            });
+        .forEach((host, status) -> {
+          if (status.votes().filter(votes -> isStanding(check, votes)).isPresent()) {
+            host.forEach(hosts::set);
+          }
+        });
   }
 
   /** Where an exact number must be healthy, all others do their work, too. */
@@ -149,15 +148,13 @@ final class NodeLoss {
 
   private void count(Component component, Check check, String name) {
     NodeCount.of(check, name, Set.of())
-        .map(
-            count ->
-                new NodeCount(check, count.input(), count.splitValue(), counted(component, count)))
-        .ifPresent(
-            count ->
-                count
-                    .input()
-                    .alternatives()
-                    .forEach(q -> counts.computeIfAbsent(q, key -> new ArrayList<>()).add(count)));
+        .map(count ->
+            new NodeCount(check, count.input(), count.splitValue(), counted(component, count)))
+        .ifPresent(count ->
+            count
+                .input()
+                .alternatives()
+                .forEach(q -> counts.computeIfAbsent(q, key -> new ArrayList<>()).add(count)));
   }
 
   /**
@@ -263,14 +260,11 @@ final class NodeLoss {
     Voters oneUnnamed = new Voters(check.voters().by(), 1, List.of(), check.voters().silence());
     Check anonymous = check.toBuilder().voters(oneUnnamed).build();
     Map<List<Integer>, CheckStatus> rated = new LinkedHashMap<>();
-    parts.forEach(
-        (part, samples) -> {
-          Map<Query, Answer> answers = new LinkedHashMap<>();
-          check
-              .queries()
-              .forEach(q -> answers.put(q, Answer.of(samples.getOrDefault(q, List.of()))));
-          rated.put(part, anonymous.rate(of.with(answers), cluster.hostLabel()));
-        });
+    parts.forEach((part, samples) -> {
+      Map<Query, Answer> answers = new LinkedHashMap<>();
+      check.queries().forEach(q -> answers.put(q, Answer.of(samples.getOrDefault(q, List.of()))));
+      rated.put(part, anonymous.rate(of.with(answers), cluster.hostLabel()));
+    });
     return rated;
   }
 

@@ -23,12 +23,11 @@ final class SafeLosses {
     this.model = model;
     model
         .checksByComponent()
-        .forEach(
-            (id, checks) -> {
-              Map<Rating, Integer> own = new EnumMap<>(Rating.class);
-              checks.forEach(check -> addFewest(check, own));
-              fewest.put(id, own);
-            });
+        .forEach((id, checks) -> {
+          Map<Rating, Integer> own = new EnumMap<>(Rating.class);
+          checks.forEach(check -> addFewest(check, own));
+          fewest.put(id, own);
+        });
   }
 
   /**
@@ -77,14 +76,12 @@ final class SafeLosses {
 
   private boolean isSafe(int lost) {
     Map<String, Rating> own = model.own();
-    fewest.forEach(
-        (id, ofRatings) ->
-            ofRatings.forEach(
-                (rating, nodes) -> {
-                  if (nodes <= lost) {
-                    own.merge(id, rating, Rating::worst);
-                  }
-                }));
+    fewest.forEach((id, ofRatings) ->
+        ofRatings.forEach((rating, nodes) -> {
+          if (nodes <= lost) {
+            own.merge(id, rating, Rating::worst);
+          }
+        }));
     return !model.isCritical(own);
   }
 }

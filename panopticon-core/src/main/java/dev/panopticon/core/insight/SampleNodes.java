@@ -89,18 +89,17 @@ final class SampleNodes {
     Map<String, Address> addresses = new LinkedHashMap<>();
     Map<String, Address[]> lastColumns = new HashMap<>();
     nodeLabels(cluster)
-        .forEach(
-            (query, labels) -> {
-              SampleList samples = samples(query, snapshot);
-              List<Address[]> ofQuery = new ArrayList<>();
-              for (String label : labels) {
-                Address[] last = lastColumns.getOrDefault(label, new Address[0]);
-                Address[] column = column(samples, label, last, addresses);
-                lastColumns.put(label, column);
-                ofQuery.add(column);
-              }
-              columns.put(query, ofQuery);
-            });
+        .forEach((query, labels) -> {
+          SampleList samples = samples(query, snapshot);
+          List<Address[]> ofQuery = new ArrayList<>();
+          for (String label : labels) {
+            Address[] last = lastColumns.getOrDefault(label, new Address[0]);
+            Address[] column = column(samples, label, last, addresses);
+            lastColumns.put(label, column);
+            ofQuery.add(column);
+          }
+          columns.put(query, ofQuery);
+        });
     return addresses.values();
   }
 

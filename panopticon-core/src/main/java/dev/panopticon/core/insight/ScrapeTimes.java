@@ -53,12 +53,11 @@ record ScrapeTimes(Instant at, Map<String, Instant> targets, Optional<String> fa
             time(query, sample),
             (one, other) -> one.isAfter(other) ? one : other);
       }
-      newest.forEach(
-          (target, time) ->
-              targets.merge(
-                  target.equals(Labels.none()) ? query.text() : target.toString(),
-                  time,
-                  (one, other) -> one.isBefore(other) ? one : other));
+      newest.forEach((target, time) ->
+          targets.merge(
+              target.equals(Labels.none()) ? query.text() : target.toString(),
+              time,
+              (one, other) -> one.isBefore(other) ? one : other));
     }
     return targets.isEmpty()
         ? failed(snapshot, "no query of the rules selects a series by its metric name")
@@ -77,14 +76,12 @@ record ScrapeTimes(Instant at, Map<String, Instant> targets, Optional<String> fa
   private static List<Query> queries(String text, List<String> identity) {
     QueryFacts facts = QueryFacts.of(text);
     return facts.parsed().stream()
-        .flatMap(
-            query ->
-                query.selectors().stream().filter(one -> one.name().isPresent()).map(query::text))
-        .map(
-            selector ->
-                facts.form() == QueryFacts.Form.SELECTOR
-                    ? timed(selector, identity)
-                    : newest(selector, identity))
+        .flatMap(query ->
+            query.selectors().stream().filter(one -> one.name().isPresent()).map(query::text))
+        .map(selector ->
+            facts.form() == QueryFacts.Form.SELECTOR
+                ? timed(selector, identity)
+                : newest(selector, identity))
         .toList();
   }
 

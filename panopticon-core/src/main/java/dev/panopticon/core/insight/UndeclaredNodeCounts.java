@@ -101,11 +101,10 @@ final class UndeclaredNodeCounts {
   List<String> remarksOnEach(List<String> nodes) {
     Set<String> all = new LinkedHashSet<>(nodes);
     return counting()
-        .flatMap(
-            component ->
-                loss.parting(component, all).stream()
-                    .limit(MAX_TRIES)
-                    .flatMap(node -> remarks(component, Set.of(node)).stream()))
+        .flatMap(component ->
+            loss.parting(component, all).stream()
+                .limit(MAX_TRIES)
+                .flatMap(node -> remarks(component, Set.of(node)).stream()))
         .toList();
   }
 
@@ -142,10 +141,9 @@ final class UndeclaredNodeCounts {
         .filter(value -> isOfHosts(value, hosts(number)))
         .filter(value -> isWorse(check, left, loss.fallen(left, number, fall)))
         .findFirst()
-        .map(
-            value ->
-                "%s is %s at every voter that is left; if it counts nodes, declare it with counts-nodes"
-                    .formatted(name, SampleText.number(value)));
+        .map(value ->
+            "%s is %s at every voter that is left; if it counts nodes, declare it with counts-nodes"
+                .formatted(name, SampleText.number(value)));
   }
 
   private boolean isWorse(Check check, Snapshot left, Snapshot fallen) {

@@ -85,17 +85,16 @@ final class VoteSplitter {
   private Optional<List<List<Part>>> byName(List<VoterStatus> voters) {
     List<String> by = check.voters().by();
     return nodesByKey(inputs.get(0).alternatives(), query -> keys(query, by))
-        .map(
-            nodes -> {
-              List<List<Part>> parts = new ArrayList<>();
-              for (VoterStatus voter : voters) {
-                List<Integer> own = nodes.get(by.isEmpty() ? "" : voter.voter());
-                if (own != null) { // all others are silent
-                  parts.add(List.of(new Part(voter.voter(), own, voter.vote())));
-                }
-              }
-              return parts;
-            });
+        .map(nodes -> {
+          List<List<Part>> parts = new ArrayList<>();
+          for (VoterStatus voter : voters) {
+            List<Integer> own = nodes.get(by.isEmpty() ? "" : voter.voter());
+            if (own != null) { // all others are silent
+              parts.add(List.of(new Part(voter.voter(), own, voter.vote())));
+            }
+          }
+          return parts;
+        });
   }
 
   /** Returns a part for each node that reports on a voter, if the worst report is the vote. */
@@ -106,14 +105,13 @@ final class VoteSplitter {
     Map<List<Integer>, CheckStatus> alone =
         loss.rateParts(check, snapshot, loss.sampleNodes()::of, nodes -> true);
     Map<String, List<Part>> parts = new LinkedHashMap<>();
-    alone.forEach(
-        (nodes, status) -> {
-          for (VoterStatus voter : status.voters()) {
-            parts
-                .computeIfAbsent(voter.voter(), name -> new ArrayList<>(1))
-                .add(new Part(voter.voter(), nodes, voter.vote()));
-          }
-        });
+    alone.forEach((nodes, status) -> {
+      for (VoterStatus voter : status.voters()) {
+        parts
+            .computeIfAbsent(voter.voter(), name -> new ArrayList<>(1))
+            .add(new Part(voter.voter(), nodes, voter.vote()));
+      }
+    });
     parts.values().forEach(ofVoter -> ofVoter.sort(this::worstFirst));
     return alone.values().stream().allMatch(CheckStatus::areReplicasEqual)
         ? Optional.of(List.copyOf(parts.values()))
@@ -147,9 +145,8 @@ final class VoteSplitter {
   /** Returns whether the samples of a further query are only lost with those they are joined to. */
   private boolean staysWithItsVoters(Query further) {
     return nodesByKey(List.of(further), this::joinKeys)
-        .filter(
-            partners ->
-                inputs.get(0).alternatives().stream().allMatch(q -> isLostWith(q, partners)))
+        .filter(partners ->
+            inputs.get(0).alternatives().stream().allMatch(q -> isLostWith(q, partners)))
         .isPresent();
   }
 

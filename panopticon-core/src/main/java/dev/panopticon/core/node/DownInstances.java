@@ -27,12 +27,11 @@ public final class DownInstances {
             .filter(check -> Signs.isLiveness(check.check()) && check.rating() == Rating.WARNING)
             .toList();
     return checks.stream()
-        .map(
-            check ->
-                isUnknownForSilence(check)
-                        && losses.stream().anyMatch(loss -> accountsFor(loss, check, nodes.get()))
-                    ? check.withoutSilentVoters()
-                    : check)
+        .map(check ->
+            isUnknownForSilence(check)
+                    && losses.stream().anyMatch(loss -> accountsFor(loss, check, nodes.get()))
+                ? check.withoutSilentVoters()
+                : check)
         .toList();
   }
 
@@ -40,11 +39,10 @@ public final class DownInstances {
   public static List<CheckStatus> withLostContainers(
       List<CheckStatus> checks, Supplier<Nodes> nodes) {
     return checks.stream()
-        .map(
-            check ->
-                Signs.votes(check).silent() > 0 && Signs.isOfContainers(check.check())
-                    ? check.withLost(voter -> nodes.get().lost().contains(nodes.get().of(voter)))
-                    : check)
+        .map(check ->
+            Signs.votes(check).silent() > 0 && Signs.isOfContainers(check.check())
+                ? check.withLost(voter -> nodes.get().lost().contains(nodes.get().of(voter)))
+                : check)
         .toList();
   }
 

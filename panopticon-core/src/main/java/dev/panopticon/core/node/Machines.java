@@ -51,12 +51,10 @@ public final class Machines {
     timely.retainAll(names);
     // A machine without a vote may be one of the missing ones.
     return places.stream()
-        .anyMatch(
-            name ->
-                health.containsKey(name)
-                    ? !health.getOrDefault(name, true)
-                        && (timely.isEmpty() || timely.contains(name))
-                    : !contains(name) || hasUnnamed);
+        .anyMatch(name ->
+            health.containsKey(name)
+                ? !health.getOrDefault(name, true) && (timely.isEmpty() || timely.contains(name))
+                : !contains(name) || hasUnnamed);
   }
 
   /** Returns the places of all instances of a component. */

@@ -261,11 +261,10 @@ public final class Nodes {
         .collect(Collectors.groupingBy(this::state, LinkedHashMap::new, Collectors.toList()))
         .entrySet()
         .stream()
-        .map(
-            one ->
-                list.apply(one.getValue())
-                    + Text.plural(one.getValue().size(), " is ", " are ")
-                    + one.getKey())
+        .map(one ->
+            list.apply(one.getValue())
+                + Text.plural(one.getValue().size(), " is ", " are ")
+                + one.getKey())
         .collect(Collectors.joining(", and "));
   }
 

@@ -102,11 +102,10 @@ public final class RecordedSamples implements SampleSource {
     this.replicaLabels = replicaLabels;
     this.replicas = replicaLabels.find(samples);
     this.current = replicas.current(samples);
-    current.forEach(
-        sample ->
-            byMetric
-                .computeIfAbsent(sample.labels().metric(), metric -> new ArrayList<>())
-                .add(sample));
+    current.forEach(sample ->
+        byMetric
+            .computeIfAbsent(sample.labels().metric(), metric -> new ArrayList<>())
+            .add(sample));
   }
 
   /**
@@ -242,12 +241,11 @@ public final class RecordedSamples implements SampleSource {
   /** Adds a remark for each unreadable scrape, unless an answer with its {@code up} reports it. */
   private List<String> remarks(Collection<Answer> answers) {
     Map<Labels, String> unreported = new LinkedHashMap<>(unreadable);
-    answers.forEach(
-        answer -> {
-          if (!unreported.isEmpty() && answer instanceof Answer.Samples found) {
-            found.samples().forEach(sample -> unreported.remove(sample.labels()));
-          }
-        });
+    answers.forEach(answer -> {
+      if (!unreported.isEmpty() && answer instanceof Answer.Samples found) {
+        found.samples().forEach(sample -> unreported.remove(sample.labels()));
+      }
+    });
     List<String> all = new ArrayList<>(replicas.remarks());
     all.addAll(unreported.values());
     all.addAll(remarks);
@@ -272,12 +270,11 @@ public final class RecordedSamples implements SampleSource {
   private Answer.Samples answer(Selector selector, boolean isTimed) {
     List<Sample> selected = select(selector);
     List<String> warnings = new ArrayList<>();
-    selected.forEach(
-        sample -> {
-          if (unreadable.containsKey(sample.labels())) {
-            warnings.add(unreadable.get(sample.labels()));
-          }
-        });
+    selected.forEach(sample -> {
+      if (unreadable.containsKey(sample.labels())) {
+        warnings.add(unreadable.get(sample.labels()));
+      }
+    });
     List<Sample> result =
         isTimed ? selected.stream().map(sample -> sample.orAt(at)).toList() : selected;
     return new Answer.Samples(result, warnings, missing(selector));

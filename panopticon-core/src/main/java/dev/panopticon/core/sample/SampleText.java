@@ -72,13 +72,12 @@ public final class SampleText {
     if (!plain && !metric.isEmpty()) {
       inner.append(Names.quoted(metric));
     }
-    labels.forEach(
-        (name, value) -> {
-          if (!name.equals(Labels.NAME)) {
-            inner.append(inner.isEmpty() ? "" : ",");
-            inner.append(Names.label(name)).append('=').append(Names.quoted(value));
-          }
-        });
+    labels.forEach((name, value) -> {
+      if (!name.equals(Labels.NAME)) {
+        inner.append(inner.isEmpty() ? "" : ",");
+        inner.append(Names.label(name)).append('=').append(Names.quoted(value));
+      }
+    });
     text.append(plain ? metric : "");
     return (inner.isEmpty() && plain ? text : text.append('{').append(inner).append('}'))
         .toString();

@@ -198,10 +198,8 @@ public final class Selector {
     return List.of(
         metric,
         matchers.stream()
-            .map(
-                one ->
-                    List.<Object>of(
-                        one.label(), one.operand(), one.negated(), one.pattern() == null))
+            .map(one ->
+                List.<Object>of(one.label(), one.operand(), one.negated(), one.pattern() == null))
             .toList());
   }
 }

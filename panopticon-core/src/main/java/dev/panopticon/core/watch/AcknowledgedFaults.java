@@ -241,11 +241,10 @@ public final class AcknowledgedFaults {
     return incident.alerts().stream()
         .filter(alert -> alert.component().equals(id) && alert.severity() == Rating.CRITICAL)
         .filter(alert -> alert.since().toEpochMilli() > at.toEpochMilli())
-        .anyMatch(
-            alert ->
-                alert.reason() != Incident.Reason.NEW_FAILURE
-                    || severity() != Rating.CRITICAL
-                    || !new KnownFailures(id, List.of(incident), status).onlyRecur(at));
+        .anyMatch(alert ->
+            alert.reason() != Incident.Reason.NEW_FAILURE
+                || severity() != Rating.CRITICAL
+                || !new KnownFailures(id, List.of(incident), status).onlyRecur(at));
   }
 
   /**
@@ -270,11 +269,10 @@ public final class AcknowledgedFaults {
   private static boolean isVisible(Subject check, ClusterStatus status) {
     return status.component(check.component()).stream()
         .flatMap(component -> component.checks().stream())
-        .anyMatch(
-            one ->
-                one.check().id().equals(check.check())
-                    && one.maintenance().isEmpty()
-                    && !waitsForHoldTime(one));
+        .anyMatch(one ->
+            one.check().id().equals(check.check())
+                && one.maintenance().isEmpty()
+                && !waitsForHoldTime(one));
   }
 
   private static boolean waitsForHoldTime(CheckStatus check) {
@@ -329,15 +327,14 @@ public final class AcknowledgedFaults {
   @Override
   public String toString() {
     StringJoiner text = new StringJoiner(" ").add(at.toString());
-    byId.forEach(
-        (id, seen) -> {
-          text.add(entry(id, seen.rating(), 0, seen.causes()));
-          for (Map.Entry<String, SeenCheck> one : seen.checks().entrySet()) {
-            SeenCheck check = one.getValue();
-            text.add(
-                entry(id + "/" + one.getKey(), check.rating(), check.failing(), check.instances()));
-          }
-        });
+    byId.forEach((id, seen) -> {
+      text.add(entry(id, seen.rating(), 0, seen.causes()));
+      for (Map.Entry<String, SeenCheck> one : seen.checks().entrySet()) {
+        SeenCheck check = one.getValue();
+        text.add(
+            entry(id + "/" + one.getKey(), check.rating(), check.failing(), check.instances()));
+      }
+    });
     return text.toString();
   }
 

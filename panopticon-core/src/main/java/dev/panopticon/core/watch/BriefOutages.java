@@ -65,9 +65,8 @@ final class BriefOutages {
         .filter(all -> all.size() == RETURNING)
         .map(all -> all.get(RETURNING - 1).plus(WARNS_FOR))
         .filter(at::isBefore)
-        .map(
-            until ->
-                "held at warning until %s, because its requests have failed %d times since %s"
-                    .formatted(until, RETURNING, outages.at().get(0)));
+        .map(until ->
+            "held at warning until %s, because its requests have failed %d times since %s"
+                .formatted(until, RETURNING, outages.at().get(0)));
   }
 }

@@ -41,11 +41,10 @@ public final class CauseTracker {
     Map<String, Cause> now = new LinkedHashMap<>(open);
     faults.values().forEach(checks -> checks.removeIf(check -> !isFailing(round, check)));
     now.values()
-        .removeIf(
-            last ->
-                !lasts(last, status)
-                    && !isUnanswered(status, last.id())
-                    && !round.isComponentMuted(last.id()));
+        .removeIf(last ->
+            !lasts(last, status)
+                && !isUnanswered(status, last.id())
+                && !round.isComponentMuted(last.id()));
     List<CauseEvent> events = new ArrayList<>();
     for (Cause cause : status.causes()) {
       Cause last = open.get(cause.id());

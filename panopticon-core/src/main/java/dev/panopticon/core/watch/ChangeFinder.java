@@ -210,13 +210,12 @@ final class ChangeFinder {
           .filter(edge -> !edge.impact().equals(Impact.none()))
           .flatMap(edge -> cluster.component(edge.on()).stream())
           .filter(needed -> isOnTheWay(needed, suspect, status))
-          .forEach(
-              needed -> {
-                all.add(needed);
-                needed.group().stream()
-                    .flatMap(group -> group.members().stream())
-                    .forEach(member -> cluster.component(member).ifPresent(all::add));
-              });
+          .forEach(needed -> {
+            all.add(needed);
+            needed.group().stream()
+                .flatMap(group -> group.members().stream())
+                .forEach(member -> cluster.component(member).ifPresent(all::add));
+          });
     }
     return all.stream().filter(one -> !one.changes().isEmpty()).limit(MAX_COMPONENTS).toList();
   }
@@ -226,10 +225,8 @@ final class ChangeFinder {
       Component needed, ComponentStatus suspect, ClusterStatus status) {
     return !needed.position().isBehind(suspect.component().id())
         || status.component(needed.id()).orElseThrow().checks().stream()
-            .anyMatch(
-                one ->
-                    needed.position().isOfProxy(one.check())
-                        && !one.measured().rating().isHealthy());
+            .anyMatch(one ->
+                needed.position().isOfProxy(one.check()) && !one.measured().rating().isHealthy());
   }
 
   private static Lookup lookUp(
@@ -249,11 +246,9 @@ final class ChangeFinder {
     String hostLabel = status.cluster().hostLabel();
     List<RecentChange> fitting =
         searched.stream()
-            .flatMap(
-                component ->
-                    ChangeReader.read(
-                        component, hostLabel, namespaces(status, component), snapshots)
-                        .stream())
+            .flatMap(component ->
+                ChangeReader.read(component, hostLabel, namespaces(status, component), snapshots)
+                    .stream())
             .filter(change -> change.fits(start, status.cluster().together()))
             .filter(change -> change.isDeliberate() || isInPlace(status, suspect, change))
             .toList();
@@ -349,9 +344,8 @@ final class ChangeFinder {
     for (CheckStatus check : status.component(component.id()).orElseThrow().troubled()) {
       int index = check.check().voters().by().indexOf(Conventions.NAMESPACE_LABEL);
       check.voters().stream()
-          .filter(
-              voter ->
-                  index >= 0 && voter.vote() != Vote.HEALTHY && index < voter.identity().size())
+          .filter(voter ->
+              index >= 0 && voter.vote() != Vote.HEALTHY && index < voter.identity().size())
           .forEach(voter -> failing.add(voter.identity().get(index)));
     }
     return failing;
@@ -361,10 +355,9 @@ final class ChangeFinder {
   private static boolean bringsVersion(RecentChange rollout, List<RecentChange> all) {
     return rollout.kind() == RecentChange.Kind.ROLLOUT
         && all.stream()
-            .filter(
-                one ->
-                    one.kind() == RecentChange.Kind.VERSION
-                        && one.component().equals(rollout.component()))
+            .filter(one ->
+                one.kind() == RecentChange.Kind.VERSION
+                    && one.component().equals(rollout.component()))
             .anyMatch(version -> version.at().isAfter(rollout.at().minus(PAUSE)));
   }
 
@@ -385,10 +378,8 @@ final class ChangeFinder {
   private static RecentChange merged(RecentChange best, List<RecentChange> all) {
     Instant rolledBack =
         all.stream()
-            .filter(
-                one ->
-                    one.kind() == RecentChange.Kind.VERSION
-                        && one.component().equals(best.component()))
+            .filter(one ->
+                one.kind() == RecentChange.Kind.VERSION && one.component().equals(best.component()))
             .filter(one -> one.from().equals(best.to()))
             .map(RecentChange::at)
             .filter(best.at()::isAfter)
@@ -415,9 +406,8 @@ final class ChangeFinder {
       ClusterStatus status, ComponentStatus suspect, RecentChange restart) {
     if (!restart.component().equals(suspect.component().id())) {
       return suspect.component().dependencies().stream()
-          .noneMatch(
-              edge ->
-                  edge.on().equals(restart.component()) && edge.impact().equals(Impact.maybe()));
+          .noneMatch(edge ->
+              edge.on().equals(restart.component()) && edge.impact().equals(Impact.maybe()));
     }
     List<String> failing =
         suspect.troubled().stream()

@@ -88,44 +88,35 @@ final class ChangeReader {
   /** Finds the versions that appear on an instance. The old series may last beside the new one. */
   private void versions(String label, Map<Instant, List<Sample>> steps) {
     Map<String, NavigableMap<Instant, List<Sample>>> byMetric = new TreeMap<>();
-    steps.forEach(
-        (at, samples) ->
-            samples.stream()
-                .filter(sample -> !sample.labels().value(label).isEmpty())
-                .forEach(
-                    sample ->
-                        byMetric
-                            .computeIfAbsent(sample.labels().metric(), metric -> new TreeMap<>())
-                            .computeIfAbsent(at, time -> new ArrayList<>())
-                            .add(sample)));
+    steps.forEach((at, samples) ->
+        samples.stream()
+            .filter(sample -> !sample.labels().value(label).isEmpty())
+            .forEach(sample ->
+                byMetric
+                    .computeIfAbsent(sample.labels().metric(), metric -> new TreeMap<>())
+                    .computeIfAbsent(at, time -> new ArrayList<>())
+                    .add(sample)));
     for (NavigableMap<Instant, List<Sample>> series : byMetric.values()) {
       Map<String, List<String>> last = new HashMap<>();
-      series.forEach(
-          (at, samples) -> {
-            for (Sample sample : samples) {
-              String version = sample.labels().value(label);
-              List<String> old =
-                  last.computeIfAbsent(
-                      instance(sample), added -> replaced(label, version, at, series));
-              if (!old.isEmpty() && !old.contains(version)) {
-                found.add(
-                    new RecentChange(
-                        Kind.VERSION,
-                        component,
-                        at,
-                        hosts(sample),
-                        old.get(old.size() - 1),
-                        version));
-              }
-            }
-            last.putAll(
-                samples.stream()
-                    .collect(
-                        Collectors.groupingBy(
-                            ChangeReader::instance,
-                            Collectors.mapping(
-                                one -> one.labels().value(label), Collectors.toList()))));
-          });
+      series.forEach((at, samples) -> {
+        for (Sample sample : samples) {
+          String version = sample.labels().value(label);
+          List<String> old =
+              last.computeIfAbsent(instance(sample), added -> replaced(label, version, at, series));
+          if (!old.isEmpty() && !old.contains(version)) {
+            found.add(
+                new RecentChange(
+                    Kind.VERSION, component, at, hosts(sample), old.get(old.size() - 1), version));
+          }
+        }
+        last.putAll(
+            samples.stream()
+                .collect(
+                    Collectors.groupingBy(
+                        ChangeReader::instance,
+                        Collectors.mapping(
+                            one -> one.labels().value(label), Collectors.toList()))));
+      });
     }
   }
 
@@ -165,19 +156,17 @@ final class ChangeReader {
    */
   private void replicaSets(Map<Instant, List<Sample>> steps) {
     Map<String, Set<String>> lastInUse = new HashMap<>();
-    steps.forEach(
-        (at, samples) -> {
-          Map<String, Set<String>> inUse = replicaSetsInUse(samples);
-          lastInUse.keySet().retainAll(inUse.keySet());
-          inUse.values().removeIf(Set::isEmpty);
-          inUse.forEach(
-              (namespace, sets) -> {
-                Set<String> before = lastInUse.put(namespace, sets);
-                if (before != null && !before.containsAll(sets)) {
-                  found.add(new RecentChange(Kind.ROLLOUT, component, at, List.of(), "", ""));
-                }
-              });
-        });
+    steps.forEach((at, samples) -> {
+      Map<String, Set<String>> inUse = replicaSetsInUse(samples);
+      lastInUse.keySet().retainAll(inUse.keySet());
+      inUse.values().removeIf(Set::isEmpty);
+      inUse.forEach((namespace, sets) -> {
+        Set<String> before = lastInUse.put(namespace, sets);
+        if (before != null && !before.containsAll(sets)) {
+          found.add(new RecentChange(Kind.ROLLOUT, component, at, List.of(), "", ""));
+        }
+      });
+    });
   }
 
   /** Returns the replica sets that want pods, for each namespace that has a sample. */
@@ -196,21 +185,20 @@ final class ChangeReader {
   /** Finds series whose value rose. A generation that rose during a gap does not count. */
   private void rises(Kind kind, Map<Instant, List<Sample>> steps) {
     Map<Labels, Double> last = new HashMap<>();
-    steps.forEach(
-        (at, samples) -> {
-          for (Sample sample : samples) {
-            double old = last.getOrDefault(sample.labels(), 0.0);
-            if (old > 0 && sample.value() > old) {
-              Instant time =
-                  kind == Kind.ROLLOUT ? at : Instant.ofEpochMilli((long) (sample.value() * 1000));
-              found.add(new RecentChange(kind, component, time, hosts(sample), "", ""));
-            }
-          }
-          if (kind == Kind.ROLLOUT) {
-            last.clear();
-          }
-          samples.forEach(sample -> last.put(sample.labels(), sample.value()));
-        });
+    steps.forEach((at, samples) -> {
+      for (Sample sample : samples) {
+        double old = last.getOrDefault(sample.labels(), 0.0);
+        if (old > 0 && sample.value() > old) {
+          Instant time =
+              kind == Kind.ROLLOUT ? at : Instant.ofEpochMilli((long) (sample.value() * 1000));
+          found.add(new RecentChange(kind, component, time, hosts(sample), "", ""));
+        }
+      }
+      if (kind == Kind.ROLLOUT) {
+        last.clear();
+      }
+      samples.forEach(sample -> last.put(sample.labels(), sample.value()));
+    });
   }
 
   private static boolean isIn(Set<String> namespaces, Sample sample) {

@@ -114,11 +114,8 @@ final class CheckSamples {
 
   private List<String> identity(Labels series) {
     return check.voters().by().stream()
-        .map(
-            label ->
-                label.equals("host")
-                    ? Voters.host(series, targets.hostLabel())
-                    : series.value(label))
+        .map(label ->
+            label.equals("host") ? Voters.host(series, targets.hostLabel()) : series.value(label))
         .toList();
   }
 

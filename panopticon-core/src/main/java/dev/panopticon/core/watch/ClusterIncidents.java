@@ -63,18 +63,16 @@ final class ClusterIncidents {
     Instant at = round.status().at();
     Map<String, Lasting> before = lasting;
     lasting = lastingIn(round, before);
-    lasting.forEach(
-        (id, one) ->
-            byId.merge(
-                id,
-                new Begun(one.cause(), at, unseen, one.rating(), Optional.empty()),
-                Begun::continuedBy));
-    before.forEach(
-        (id, one) -> {
-          if (!lasting.containsKey(id)) {
-            end(id, one, round, unseen);
-          }
-        });
+    lasting.forEach((id, one) ->
+        byId.merge(
+            id,
+            new Begun(one.cause(), at, unseen, one.rating(), Optional.empty()),
+            Begun::continuedBy));
+    before.forEach((id, one) -> {
+      if (!lasting.containsKey(id)) {
+        end(id, one, round, unseen);
+      }
+    });
     if (round.status().isHealthy()) {
       closed.addAll(byId.values());
       byId.clear();

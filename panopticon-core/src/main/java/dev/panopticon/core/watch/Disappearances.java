@@ -85,16 +85,13 @@ final class Disappearances {
       return status;
     }
     Map<Subject, Fault> tried = FaultHistory.bySubject(with(failing).faults());
-    suspects.forEach(
-        (subject, suspect) -> {
-          if (symptoms(suspect)
-              .flatMap(
-                  one -> Stream.ofNullable(tried.get(Subject.check(one.component(), one.check()))))
-              .noneMatch(
-                  one -> blames(one, subject) || one.component().equals(subject.component()))) {
-            failing.remove(subject);
-          }
-        });
+    suspects.forEach((subject, suspect) -> {
+      if (symptoms(suspect)
+          .flatMap(one -> Stream.ofNullable(tried.get(Subject.check(one.component(), one.check()))))
+          .noneMatch(one -> blames(one, subject) || one.component().equals(subject.component()))) {
+        failing.remove(subject);
+      }
+    });
     return failing.isEmpty() ? status : with(failing);
   }
 
@@ -111,9 +108,8 @@ final class Disappearances {
           .or(() -> Optional.of(status.at().minusSeconds((long) seconds)));
     }
     return Optional.ofNullable(faults.get(subject))
-        .filter(
-            fault ->
-                !fault.isFirstSeen() && Signs.hasReadyPodsButNoTarget(check, workload.checks()))
+        .filter(fault ->
+            !fault.isFirstSeen() && Signs.hasReadyPodsButNoTarget(check, workload.checks()))
         .map(Fault::since);
   }
 
@@ -121,28 +117,26 @@ final class Disappearances {
   private Optional<Fault> asFault(Suspect suspect) {
     Subject subject = suspect.subject();
     return symptoms(suspect)
-        .map(
-            symptom ->
-                isAtItsProxy(symptom, suspect)
-                    ? Rating.CRITICAL
-                    : check(symptom).orElseThrow().rating())
+        .map(symptom ->
+            isAtItsProxy(symptom, suspect)
+                ? Rating.CRITICAL
+                : check(symptom).orElseThrow().rating())
         .reduce(Rating::worst)
         .map(
             rating -> Rating.best(rating, suspect.check().check().atMost().orElse(Rating.CRITICAL)))
         .filter(rating -> rating.isWorseThan(suspect.check().measured().rating()))
-        .map(
-            rating ->
-                new Fault(
-                    subject.component(),
-                    subject.check(),
-                    rating,
-                    suspect.at(),
-                    false,
-                    List.of(),
-                    List.of(),
-                    1,
-                    false,
-                    List.of()));
+        .map(rating ->
+            new Fault(
+                subject.component(),
+                subject.check(),
+                rating,
+                suspect.at(),
+                false,
+                List.of(),
+                List.of(),
+                1,
+                false,
+                List.of()));
   }
 
   /**
@@ -152,37 +146,30 @@ final class Disappearances {
   private Stream<Fault> symptoms(Suspect suspect) {
     Subject subject = suspect.subject();
     return faults.values().stream()
-        .filter(
-            one ->
-                suspect.isGone()
-                    ? follows(one, suspect.at())
-                        || blames(one, subject)
-                        || (one.component().equals(subject.component())
-                            && !precedes(one, suspect.at()))
-                    : suspect.isStarting() && blames(one, subject))
+        .filter(one ->
+            suspect.isGone()
+                ? follows(one, suspect.at())
+                    || blames(one, subject)
+                    || (one.component().equals(subject.component()) && !precedes(one, suspect.at()))
+                : suspect.isStarting() && blames(one, subject))
         .filter(this::isSymptom)
-        .filter(
-            one ->
-                isUnexplained(one) || (isAtItsProxy(one, suspect) && isLatestEvent(one, suspect)));
+        .filter(one ->
+            isUnexplained(one) || (isAtItsProxy(one, suspect) && isLatestEvent(one, suspect)));
   }
 
   private boolean isSymptom(Fault fault) {
     return check(fault)
-        .filter(
-            one ->
-                one.check().isSymptom()
-                    && one.rating() != Rating.UNKNOWN
-                    && !one.rating().isHealthy())
+        .filter(one ->
+            one.check().isSymptom() && one.rating() != Rating.UNKNOWN && !one.rating().isHealthy())
         .filter(Signs::provesFault)
         .isPresent();
   }
 
   private boolean isUnexplained(Fault symptom) {
     return symptom.causes().stream()
-        .allMatch(
-            cause ->
-                cause.component().equals(symptom.component())
-                    || suspects.containsKey(Subject.check(cause.component(), cause.check())));
+        .allMatch(cause ->
+            cause.component().equals(symptom.component())
+                || suspects.containsKey(Subject.check(cause.component(), cause.check())));
   }
 
   /**
@@ -238,19 +225,18 @@ final class Disappearances {
     List<Fault> all = new ArrayList<>(status.faults());
     all.addAll(failing.values());
     return status
-        .withChecks(
-            (component, rated) -> {
-              Check check = rated.check();
-              Fault fault = failing.get(Subject.check(component.id(), check.id()));
-              return fault == null
-                  ? rated
-                  : check.toBuilder()
-                      .bands(
-                          Bands.healthy(Condition.of("nothing to fail without it", row -> false))
-                              .withOtherwise(fault.rating()))
-                      .build()
-                      .rate(status.scenario().snapshot(), status.cluster().hostLabel());
-            })
+        .withChecks((component, rated) -> {
+          Check check = rated.check();
+          Fault fault = failing.get(Subject.check(component.id(), check.id()));
+          return fault == null
+              ? rated
+              : check.toBuilder()
+                  .bands(
+                      Bands.healthy(Condition.of("nothing to fail without it", row -> false))
+                          .withOtherwise(fault.rating()))
+                  .build()
+                  .rate(status.scenario().snapshot(), status.cluster().hostLabel());
+        })
         .withFaults(all);
   }
 }

@@ -73,9 +73,8 @@ record EndedOutage(TrackerState before, Component component, Check part, Instant
       VoterStatus voter, BiPredicate<FailureRule, Map<String, Double>> finding) {
     return Window.ofQuietVoter(voter.values()).equals(Window.MEDIUM.length())
         && part.requests()
-            .filter(
-                rated ->
-                    rated.rule() instanceof FailureRule rule && finding.test(rule, voter.values()))
+            .filter(rated ->
+                rated.rule() instanceof FailureRule rule && finding.test(rule, voter.values()))
             .isPresent();
   }
 
@@ -85,13 +84,12 @@ record EndedOutage(TrackerState before, Component component, Check part, Instant
     }
     return Window.ofQuietVoter(voter.values()).equals(Window.LONG.length())
         && ownFault()
-            .anyMatch(
-                fault ->
-                    FailureRule.haveFailuresStopped(
-                        voter.values(),
-                        fault.isFirstSeen()
-                            ? Window.LONG.length()
-                            : Duration.between(fault.since(), at)));
+            .anyMatch(fault ->
+                FailureRule.haveFailuresStopped(
+                    voter.values(),
+                    fault.isFirstSeen()
+                        ? Window.LONG.length()
+                        : Duration.between(fault.since(), at)));
   }
 
   private boolean recoversWithItsService(VoterStatus voter) {

@@ -262,13 +262,12 @@ final class FaultHistory {
    */
   static List<Fault> rewound(List<Fault> faults, Instant to) {
     return faults.stream()
-        .map(
-            fault ->
-                with(
-                    fault,
-                    fault.since().isAfter(to) ? to : fault.since(),
-                    fault.isFirstSeen(),
-                    List.of()))
+        .map(fault ->
+            with(
+                fault,
+                fault.since().isAfter(to) ? to : fault.since(),
+                fault.isFirstSeen(),
+                List.of()))
         .toList();
   }
 

@@ -76,11 +76,10 @@ final class FirstFetches implements SampleSource {
 
   private static long unanswered(Snapshot snapshot) {
     return answers(snapshot)
-        .filter(
-            answer ->
-                answer instanceof Answer.Failed failed
-                    && failed.trouble() == Answer.Trouble.NO_ANSWER
-                    && failed.gap() == Answer.Gap.NONE)
+        .filter(answer ->
+            answer instanceof Answer.Failed failed
+                && failed.trouble() == Answer.Trouble.NO_ANSWER
+                && failed.gap() == Answer.Gap.NONE)
         .count();
   }
 

@@ -73,9 +73,8 @@ final class Gaps {
     Map<Rating, List<Instant>> streaks = new EnumMap<>(Rating.class);
     before
         .streaks()
-        .forEach(
-            (rating, times) ->
-                streaks.put(rating, times.stream().map(one -> one.plus(gap)).toList()));
+        .forEach((rating, times) ->
+            streaks.put(rating, times.stream().map(one -> one.plus(gap)).toList()));
     return new CheckMemory(
         before.measured(),
         before.evidence(),

@@ -141,15 +141,13 @@ public final class History implements Consumer<Round> {
     round
         .state()
         .subjects()
-        .forEach(
-            (subject, tracked) -> {
-              if (!subject.isCheck()) {
-                Standing standing = tracked.standing();
-                List<String> now = reasons.getOrDefault(subject, standing.reasons());
-                lines.add(
-                    subject + " is " + new Standing(standing.rating(), standing.since(), now));
-              }
-            });
+        .forEach((subject, tracked) -> {
+          if (!subject.isCheck()) {
+            Standing standing = tracked.standing();
+            List<String> now = reasons.getOrDefault(subject, standing.reasons());
+            lines.add(subject + " is " + new Standing(standing.rating(), standing.since(), now));
+          }
+        });
     return List.copyOf(lines);
   }
 }

@@ -135,9 +135,8 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
                 memory.evidence(),
                 returning
                     .filter(any -> now == Rating.WARNING)
-                    .orElseGet(
-                        () ->
-                            hovers ? hovering(changes, raw) : why(now, memory, standIn, raw, at)));
+                    .orElseGet(() ->
+                        hovers ? hovering(changes, raw) : why(now, memory, standIn, raw, at)));
     return new HoldTimeFilter(shown, memory).remarkOnFlapping(at, times.flapping());
   }
 
@@ -255,11 +254,9 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
     Rating measured = memory.measured();
     String grace =
         standIn
-            .map(
-                known ->
-                    "%s, last known at %s, is kept for %s"
-                        .formatted(
-                            measured.word(), known.at(), Durations.print(times.unknownGrace())))
+            .map(known ->
+                "%s, last known at %s, is kept for %s"
+                    .formatted(measured.word(), known.at(), Durations.print(times.unknownGrace())))
             .orElse("");
     if (now == measured) {
       return grace;

@@ -66,25 +66,23 @@ final class IncidentBacklog {
 
   void markDelivered(Entry entry) {
     queueOf(entry)
-        .ifPresent(
-            queue -> {
-              queue.entries.remove(entry);
-              queue.delay = Duration.ZERO;
-              queue.failedAt = Instant.EPOCH;
-              if (queue.entries.isEmpty()) {
-                byIncident.remove(entry.event().incident().id());
-              }
-            });
+        .ifPresent(queue -> {
+          queue.entries.remove(entry);
+          queue.delay = Duration.ZERO;
+          queue.failedAt = Instant.EPOCH;
+          if (queue.entries.isEmpty()) {
+            byIncident.remove(entry.event().incident().id());
+          }
+        });
   }
 
   void markFailed(Entry entry, Instant now) {
     queueOf(entry)
-        .ifPresent(
-            queue -> {
-              Duration longer = queue.delay.isZero() ? FIRST_DELAY : queue.delay.multipliedBy(2);
-              queue.delay = longer.compareTo(MAX_DELAY) < 0 ? longer : MAX_DELAY;
-              queue.failedAt = now;
-            });
+        .ifPresent(queue -> {
+          Duration longer = queue.delay.isZero() ? FIRST_DELAY : queue.delay.multipliedBy(2);
+          queue.delay = longer.compareTo(MAX_DELAY) < 0 ? longer : MAX_DELAY;
+          queue.failedAt = now;
+        });
   }
 
   private Optional<Queue> queueOf(Entry entry) {

@@ -51,13 +51,12 @@ final class IncidentDelivery {
     List<IncidentEvent> known = recipients.isEmpty() ? events(restoredEvents) : undelivered();
     recipients.add(recipient);
     tracker.keepEvents();
-    tracker.change(
-        state -> {
-          List<IncidentEvent> events = new ArrayList<>(state.undelivered());
-          known.forEach(events::remove); // what remains is of a round that is not published yet
-          events.addAll(0, undelivered());
-          return state.withUndelivered(events);
-        });
+    tracker.change(state -> {
+      List<IncidentEvent> events = new ArrayList<>(state.undelivered());
+      known.forEach(events::remove); // what remains is of a round that is not published yet
+      events.addAll(0, undelivered());
+      return state.withUndelivered(events);
+    });
     if (last != null) {
       recipient.wake();
     }
@@ -207,12 +206,11 @@ final class IncidentDelivery {
         hasTakenAny = true;
         backlog.markDelivered(entry);
         if (recipients.stream().noneMatch(one -> one.backlog.contains(entry))) {
-          tracker.change(
-              state -> {
-                List<IncidentEvent> rest = new ArrayList<>(state.undelivered());
-                rest.remove(entry.event());
-                return state.withUndelivered(rest);
-              });
+          tracker.change(state -> {
+            List<IncidentEvent> rest = new ArrayList<>(state.undelivered());
+            rest.remove(entry.event());
+            return state.withUndelivered(rest);
+          });
         }
       }
     }

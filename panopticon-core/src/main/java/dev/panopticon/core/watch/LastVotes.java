@@ -32,12 +32,11 @@ final class LastVotes {
         known == null
             || known.evidence() != Evidence.PROVED
             || Duration.between(known.at(), at).compareTo(MAX_GAP) > 0;
-    return raw.after(
-        voter -> {
-          Rating last = memory.votes().getOrDefault(voter.voter(), Rating.HEALTHY);
-          Rating kept = hasGap ? Rating.worst(last, voter.rating()) : last;
-          return kept.isHealthy() || outage.clears(voter) ? Rating.HEALTHY : kept;
-        });
+    return raw.after(voter -> {
+      Rating last = memory.votes().getOrDefault(voter.voter(), Rating.HEALTHY);
+      Rating kept = hasGap ? Rating.worst(last, voter.rating()) : last;
+      return kept.isHealthy() || outage.clears(voter) ? Rating.HEALTHY : kept;
+    });
   }
 
   /** Returns the votes to remember. A voter that is silent or missing keeps the one that it had. */

@@ -75,14 +75,13 @@ abstract class ListenerQueue<T> implements Listeners.Background {
 
   private void deliver() {
     next()
-        .ifPresent(
-            next -> {
-              try {
-                callListener(next);
-              } catch (Throwable thrown) {
-                problems.report(thrown);
-              }
-            });
+        .ifPresent(next -> {
+          try {
+            callListener(next);
+          } catch (Throwable thrown) {
+            problems.report(thrown);
+          }
+        });
   }
 
   /** Reports all queued events as lost, as well as any that arrive later. */

@@ -47,16 +47,15 @@ final class Listeners {
 
   void onCause(Consumer<? super CauseEvent> listener) {
     CauseTracker causes = CauseTracker.create();
-    onRound(
-        round -> {
-          for (CauseEvent event : causes.track(round)) {
-            try {
-              listener.accept(event);
-            } catch (RuntimeException thrown) {
-              problems.report(thrown); // the other events of the round are still delivered
-            }
-          }
-        });
+    onRound(round -> {
+      for (CauseEvent event : causes.track(round)) {
+        try {
+          listener.accept(event);
+        } catch (RuntimeException thrown) {
+          problems.report(thrown); // the other events of the round are still delivered
+        }
+      }
+    });
   }
 
   void onRound(Consumer<? super Round> listener) {

@@ -99,14 +99,13 @@ public final class LookBack {
     LookBack lookBack = new LookBack(status);
     return lookBack
         .replay(past, isLate)
-        .map(
-            last ->
-                lookBack
-                    .rated(
-                        last,
-                        new Stalls().find(last.status(), past::snapshots, isLate),
-                        appliesHoldTimes)
-                    .withFaults(last.state().faults()))
+        .map(last ->
+            lookBack
+                .rated(
+                    last,
+                    new Stalls().find(last.status(), past::snapshots, isLate),
+                    appliesHoldTimes)
+                .withFaults(last.state().faults()))
         .map(Disappearances::blamed)
         .map(timed -> new ChangeFinder().addTo(timed, past::snapshots, isLate))
         .orElse(status);
@@ -164,10 +163,9 @@ public final class LookBack {
       }
     }
     if (present.isEmpty()) { // the series are still gone, which is the fault
-      gap.forEach(
-          snapshot -> {
-            var _ = tracker.track(failing, snapshot);
-          });
+      gap.forEach(snapshot -> {
+        var _ = tracker.track(failing, snapshot);
+      });
       gap.clear();
     }
     return track(tracker, gap, present);

@@ -127,11 +127,10 @@ final class MaintenanceFilter {
       }
       component.component().group().ifPresent(group -> causes.addAll(group.members()));
       if (!component.rating().isHealthy()) {
-        causes.forEach(
-            id ->
-                dependents
-                    .computeIfAbsent(id, key -> new ArrayList<>())
-                    .add(component.component().id()));
+        causes.forEach(id ->
+            dependents
+                .computeIfAbsent(id, key -> new ArrayList<>())
+                .add(component.component().id()));
       }
     }
     return dependents;

@@ -89,10 +89,9 @@ record OutageParts(TrackerState before, ClusterStatus status) {
 
   private Stream<CheckStatus> outagesIn(ComponentStatus owner, CheckStatus part, Subject silent) {
     return owner.checks().stream()
-        .filter(
-            outage ->
-                accountsFor(outage, part)
-                    || hasJustEnded(outage, subject(owner, outage), part, silent));
+        .filter(outage ->
+            accountsFor(outage, part)
+                || hasJustEnded(outage, subject(owner, outage), part, silent));
   }
 
   private static Set<String> jobs(CheckStatus check) {

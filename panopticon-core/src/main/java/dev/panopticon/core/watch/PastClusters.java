@@ -76,11 +76,10 @@ final class PastClusters {
     }
     Set<Query> all = new LinkedHashSet<>();
     var _ =
-        rules.discover(
-            asked -> {
-              all.addAll(asked);
-              return new Snapshot(Instant.EPOCH, Map.of());
-            });
+        rules.discover(asked -> {
+          all.addAll(asked);
+          return new Snapshot(Instant.EPOCH, Map.of());
+        });
     return all;
   }
 

@@ -59,13 +59,11 @@ final class PastOrigins {
         ChangeFinder.snapshots(
             past, queries, present.at().minus(VanishedSamples.MISSED_FOR), end, STEP);
     IdentityHashMap<CheckStatus, CheckStatus> marked = new IdentityHashMap<>();
-    lacking.forEach(
-        (check, component) -> {
-          List<SampleOrigin> origins = origins(component, check.check(), snapshots);
-          CheckSamples samples = new CheckSamples(component, check.check(), present, targets);
-          marked.put(
-              check, new LostSamples(check, samples).after(origins, Rating.HEALTHY).status());
-        });
+    lacking.forEach((check, component) -> {
+      List<SampleOrigin> origins = origins(component, check.check(), snapshots);
+      CheckSamples samples = new CheckSamples(component, check.check(), present, targets);
+      marked.put(check, new LostSamples(check, samples).after(origins, Rating.HEALTHY).status());
+    });
     return marked.values().stream().anyMatch(one -> one.vanished().isPresent())
         ? status.withChecks((component, check) -> marked.getOrDefault(check, check))
         : status;

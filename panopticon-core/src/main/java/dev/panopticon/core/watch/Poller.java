@@ -62,11 +62,10 @@ final class Poller {
     }
     CompletableFuture<List<Reading>> next = new CompletableFuture<>();
     answer = next;
-    worker.run(
-        () -> {
-          beforeCall.run();
-          read(requests, next);
-        });
+    worker.run(() -> {
+      beforeCall.run();
+      read(requests, next);
+    });
     return next;
   }
 

@@ -43,15 +43,12 @@ final class QuickChecks {
       Function<Set<Query>, StepCursor> everyStep) {
     this.checks =
         cluster.components().stream()
-            .flatMap(
-                component ->
-                    component.checks().stream()
-                        .filter(
-                            check ->
-                                check.holdTimes().worse().compareTo(minHold) < 0
-                                    || addsUp(check)
-                                    || troubled.contains(
-                                        Subject.check(component.id(), check.id()))))
+            .flatMap(component ->
+                component.checks().stream()
+                    .filter(check ->
+                        check.holdTimes().worse().compareTo(minHold) < 0
+                            || addsUp(check)
+                            || troubled.contains(Subject.check(component.id(), check.id()))))
             .toList();
     this.troubled = Set.copyOf(troubled);
     this.hostLabel = cluster.hostLabel();

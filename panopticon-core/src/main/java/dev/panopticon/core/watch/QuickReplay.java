@@ -104,15 +104,14 @@ final class QuickReplay {
     }
     StepCursor fine = new StepCursor(past, queries, first, last, step);
     List<Snapshot> previous = new ArrayList<>();
-    return coarse.flatMap(
-        next -> {
-          Snapshot before = previous.isEmpty() ? next : previous.remove(0);
-          previous.add(next);
-          Instant after = before.at().equals(next.at()) ? next.at().minusMillis(1) : before.at();
-          return queries.stream().allMatch(one -> isSame(before.answer(one), next.answer(one)))
-              ? Stream.of(next)
-              : fine.between(after, next.at()).stream();
-        });
+    return coarse.flatMap(next -> {
+      Snapshot before = previous.isEmpty() ? next : previous.remove(0);
+      previous.add(next);
+      Instant after = before.at().equals(next.at()) ? next.at().minusMillis(1) : before.at();
+      return queries.stream().allMatch(one -> isSame(before.answer(one), next.answer(one)))
+          ? Stream.of(next)
+          : fine.between(after, next.at()).stream();
+    });
   }
 
   /** Compares all but the times of the samples. A query that has failed may work for fine steps. */

@@ -60,12 +60,11 @@ final class ReasonAnswers {
       ChangeFinder.Past past,
       BooleanSupplier isLate) {
     Set<Query> due = new LinkedHashSet<>(queries);
-    kept.forEach(
-        (query, one) -> {
-          if (one.isYoungerThan(refresh, now)) {
-            due.remove(query);
-          }
-        });
+    kept.forEach((query, one) -> {
+      if (one.isYoungerThan(refresh, now)) {
+        due.remove(query);
+      }
+    });
     if (!due.isEmpty() && !isLate.getAsBoolean()) {
       for (Snapshot read : ChangeFinder.snapshots(past, due, now, now, REFRESH)) {
         due.stream()

@@ -62,11 +62,8 @@ final class RoundRatings implements TrackedRatings {
   @Override
   public Instant since(String component, String check) {
     return tracked(component, check)
-        .map(
-            one ->
-                one.inEffect().rating() == one.standing().rating()
-                    ? one.inEffect()
-                    : one.standing())
+        .map(one ->
+            one.inEffect().rating() == one.standing().rating() ? one.inEffect() : one.standing())
         .map(Standing::since)
         .orElse(round.status().at());
   }
@@ -104,13 +101,9 @@ final class RoundRatings implements TrackedRatings {
                     Stream.of(component),
                     round.status().component(component).stream()
                         .flatMap(one -> one.explainedBy().stream()))
-                .anyMatch(
-                    id ->
-                        faults.isExceeded(
-                            id,
-                            round.status(),
-                            List.of(incident),
-                            checksElsewhere(id, incident, all)));
+                .anyMatch(id ->
+                    faults.isExceeded(
+                        id, round.status(), List.of(incident), checksElsewhere(id, incident, all)));
     return Optional.of(
         new Acknowledged(
             faults.at(), hasEnded ? Rating.HEALTHY : faults.severity(), /* hasSilence= */ false));
@@ -122,11 +115,10 @@ final class RoundRatings implements TrackedRatings {
     return all.stream()
         .filter(one -> !one.id().equals(incident.id()))
         .flatMap(one -> one.failures().stream())
-        .filter(
-            one ->
-                one.lasts()
-                    && one.notice() == Failure.Notice.ANNOUNCED
-                    && one.place().component().equals(component))
+        .filter(one ->
+            one.lasts()
+                && one.notice() == Failure.Notice.ANNOUNCED
+                && one.place().component().equals(component))
         .map(one -> one.place().check())
         .toList();
   }
@@ -134,13 +126,10 @@ final class RoundRatings implements TrackedRatings {
   @Override
   public Optional<Acknowledged> noted(String component) {
     return tracked(component, "")
-        .flatMap(
-            one ->
-                one.acknowledgement()
-                    .map(
-                        note ->
-                            new Acknowledged(
-                                note.at(), one.standing().rating(), /* hasSilence= */ false)));
+        .flatMap(one ->
+            one.acknowledgement()
+                .map(note ->
+                    new Acknowledged(note.at(), one.standing().rating(), /* hasSilence= */ false)));
   }
 
   @Override

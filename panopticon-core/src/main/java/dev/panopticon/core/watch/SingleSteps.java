@@ -47,11 +47,10 @@ final class SingleSteps {
         new LinkedHashMap<>(
             cursor.current().at().equals(at) ? cursor.current().answers() : Map.of());
     // A search often finds nothing, which a replay takes for a source without data.
-    answers.replaceAll(
-        (query, answer) ->
-            answer instanceof Answer.Failed failed && failed.trouble() == Answer.Trouble.NO_DATA
-                ? Answer.of()
-                : answer);
+    answers.replaceAll((query, answer) ->
+        answer instanceof Answer.Failed failed && failed.trouble() == Answer.Trouble.NO_DATA
+            ? Answer.of()
+            : answer);
     return new Snapshot(at, answers);
   }
 }

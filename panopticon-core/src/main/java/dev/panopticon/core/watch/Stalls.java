@@ -74,10 +74,9 @@ final class Stalls {
     return check
         .requests()
         .map(RatedRequests::rule)
-        .filter(
-            rule ->
-                rule instanceof LatencyRule latency
-                    && latency.isStallAfter(earlier, voter.value().orElse(0)))
+        .filter(rule ->
+            rule instanceof LatencyRule latency
+                && latency.isStallAfter(earlier, voter.value().orElse(0)))
         .isPresent();
   }
 
@@ -96,11 +95,10 @@ final class Stalls {
     ChangeFinder.snapshots(past, Set.copyOf(check.queries()), now.minus(period), now, STEP).stream()
         .flatMap(snapshot -> check.rate(snapshot, status.cluster().hostLabel()).voters().stream())
         .filter(voter -> voter.value().orElse(0) > 0)
-        .forEach(
-            voter ->
-                means
-                    .computeIfAbsent(voter.voter(), first -> new ArrayList<>())
-                    .add(voter.value().orElseThrow()));
+        .forEach(voter ->
+            means
+                .computeIfAbsent(voter.voter(), first -> new ArrayList<>())
+                .add(voter.value().orElseThrow()));
     return means;
   }
 
@@ -110,9 +108,8 @@ final class Stalls {
       return state;
     }
     Map<Subject, CheckMemory> checks = new LinkedHashMap<>(state.checks());
-    stalled.forEach(
-        (subject, voters) ->
-            checks.computeIfPresent(subject, (same, memory) -> withCritical(voters, memory)));
+    stalled.forEach((subject, voters) ->
+        checks.computeIfPresent(subject, (same, memory) -> withCritical(voters, memory)));
     return new TrackerState(
         state.cluster(),
         state.at(),

@@ -113,11 +113,10 @@ public final class StatusTracker {
                   round.transitions(),
                   round.remarks())
               .continuing(round.state().withIncidents(round.earlierIncidents()));
-      change(
-          now ->
-              now.at().equals(round.state().at())
-                  ? withRevised(Stalls.remember(stalled, now), round, revised)
-                  : now);
+      change(now ->
+          now.at().equals(round.state().at())
+              ? withRevised(Stalls.remember(stalled, now), round, revised)
+              : now);
       return revised;
     }
   }

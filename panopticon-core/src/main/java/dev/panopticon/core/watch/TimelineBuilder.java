@@ -130,17 +130,15 @@ final class TimelineBuilder {
     round.transitions().forEach(transition -> transitions.add(new History.Entry(at, transition)));
     state
         .subjects()
-        .forEach(
-            (subject, tracked) ->
-                builders
-                    .computeIfAbsent(subject, _ -> new CourseBuilder())
-                    .add(tracked.standing().rating(), at));
-    builders.forEach(
-        (subject, builder) -> {
-          if (!state.subjects().containsKey(subject)) {
-            builder.remove(at);
-          }
-        });
+        .forEach((subject, tracked) ->
+            builders
+                .computeIfAbsent(subject, _ -> new CourseBuilder())
+                .add(tracked.standing().rating(), at));
+    builders.forEach((subject, builder) -> {
+      if (!state.subjects().containsKey(subject)) {
+        builder.remove(at);
+      }
+    });
   }
 
   private void reach(Instant at) {

@@ -549,22 +549,21 @@ public record TrackerState(
     Map<Subject, Tracked> clamped = new LinkedHashMap<>();
     subjects.forEach((subject, tracked) -> clamped.put(subject, rewound(tracked, to)));
     Map<Subject, CheckMemory> fresh = new LinkedHashMap<>();
-    checks.forEach(
-        (subject, check) ->
-            fresh.put(
-                subject,
-                new CheckMemory(
-                    check.measured(),
-                    check.evidence(),
-                    Optional.empty(),
-                    Map.of(),
-                    new Changes(List.of(), check.changes().flapping()),
-                    check.voters(),
-                    check.votes(),
-                    List.of(),
-                    Map.of(),
-                    Map.of(),
-                    check.origins())));
+    checks.forEach((subject, check) ->
+        fresh.put(
+            subject,
+            new CheckMemory(
+                check.measured(),
+                check.evidence(),
+                Optional.empty(),
+                Map.of(),
+                new Changes(List.of(), check.changes().flapping()),
+                check.voters(),
+                check.votes(),
+                List.of(),
+                Map.of(),
+                Map.of(),
+                check.origins())));
     return new TrackerState(
         cluster,
         Optional.of(to),

@@ -129,13 +129,12 @@ final class TrackerStep {
       return;
     }
     ClusterStatus inEffect =
-        status.withChecks(
-            (component, check) -> {
-              Rating rating = hidden.get(Subject.check(component.id(), check.check().id()));
-              return rating == null
-                  ? check
-                  : check.held(rating, CheckStatus.Evidence.PROVED, "before a gap");
-            });
+        status.withChecks((component, check) -> {
+          Rating rating = hidden.get(Subject.check(component.id(), check.check().id()));
+          return rating == null
+              ? check
+              : check.held(rating, CheckStatus.Evidence.PROVED, "before a gap");
+        });
     inEffect
         .components()
         .forEach(one -> hidden.put(Subject.component(one.component().id()), one.rating()));
@@ -201,22 +200,19 @@ final class TrackerStep {
     }
     before
         .subjects()
-        .forEach(
-            (subject, tracked) -> {
-              if (mayBeUndiscovered(subject)) {
-                keep(subject, tracked);
-              } else if (!isKnown(subject)) {
-                remarks.add(
-                    "%s is no longer in the rules and was forgotten; it was %s since %s"
-                        .formatted(
-                            subject,
-                            tracked.standing().rating().word(),
-                            tracked.standing().since()));
-                if (subject.isComponent()) {
-                  addRemoval(subject, tracked);
-                }
-              }
-            });
+        .forEach((subject, tracked) -> {
+          if (mayBeUndiscovered(subject)) {
+            keep(subject, tracked);
+          } else if (!isKnown(subject)) {
+            remarks.add(
+                "%s is no longer in the rules and was forgotten; it was %s since %s"
+                    .formatted(
+                        subject, tracked.standing().rating().word(), tracked.standing().since()));
+            if (subject.isComponent()) {
+              addRemoval(subject, tracked);
+            }
+          }
+        });
   }
 
   /**
@@ -229,12 +225,10 @@ final class TrackerStep {
         && cluster
             .discovery()
             .filter(found -> !found.problems().isEmpty())
-            .filter(
-                found ->
-                    found.members().entrySet().stream()
-                        .anyMatch(
-                            family ->
-                                family.getValue().isEmpty() || listsWorkloads(family.getKey())))
+            .filter(found ->
+                found.members().entrySet().stream()
+                    .anyMatch(
+                        family -> family.getValue().isEmpty() || listsWorkloads(family.getKey())))
             .isPresent();
   }
 

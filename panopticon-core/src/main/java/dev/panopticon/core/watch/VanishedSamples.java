@@ -96,10 +96,9 @@ record VanishedSamples(CheckStatus raw, CheckSamples samples) {
   boolean arePossible() {
     return raw.isAnswered()
         && results().stream()
-            .anyMatch(
-                query ->
-                    samples.reporting(query).isEmpty()
-                        || (isOfEachTarget(query) && samples.lacksTarget(query)));
+            .anyMatch(query ->
+                samples.reporting(query).isEmpty()
+                    || (isOfEachTarget(query) && samples.lacksTarget(query)));
   }
 
   /** Returns whether an origin has lost such samples, and must still be remembered. */

@@ -59,15 +59,13 @@ record Waits(
     Map<Rating, Instant> interrupted = new HashMap<>();
     before
         .standing()
-        .forEach(
-            (rating, start) -> {
-              Instant since = before.interrupted().getOrDefault(rating, at);
-              if (rating.isWorseThan(worst)
-                  && Duration.between(since, at).compareTo(recoverFor) < 0) {
-                standing.put(rating, start);
-                interrupted.put(rating, since);
-              }
-            });
+        .forEach((rating, start) -> {
+          Instant since = before.interrupted().getOrDefault(rating, at);
+          if (rating.isWorseThan(worst) && Duration.between(since, at).compareTo(recoverFor) < 0) {
+            standing.put(rating, start);
+            interrupted.put(rating, since);
+          }
+        });
     Set<String> failing = new TreeSet<>();
     if (standing.keySet().stream().anyMatch(rating -> !worst.isWorseThan(rating))) {
       failing.addAll(before.failing());

@@ -93,12 +93,11 @@ final class WatchResults {
     round
         .state()
         .subjects()
-        .forEach(
-            (subject, tracked) -> {
-              if (!tracked.told().isHealthy()) {
-                problems.add(lastReported(subject, tracked, isFlapping(round.state(), subject)));
-              }
-            });
+        .forEach((subject, tracked) -> {
+          if (!tracked.told().isHealthy()) {
+            problems.add(lastReported(subject, tracked, isFlapping(round.state(), subject)));
+          }
+        });
     return new Round(round.status(), round.state(), problems, List.of(), restored);
   }
 
@@ -120,10 +119,9 @@ final class WatchResults {
   private static boolean isFlapping(TrackerState state, Subject subject) {
     return state.checks().entrySet().stream()
         .filter(check -> check.getValue().changes().flapping())
-        .anyMatch(
-            check ->
-                subject.isCluster()
-                    || subject.equals(check.getKey())
-                    || subject.equals(Subject.component(check.getKey().component())));
+        .anyMatch(check ->
+            subject.isCluster()
+                || subject.equals(check.getKey())
+                || subject.equals(Subject.component(check.getKey().component())));
   }
 }

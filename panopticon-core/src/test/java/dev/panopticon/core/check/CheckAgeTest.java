@@ -188,16 +188,15 @@ class CheckAgeTest {
     Map<Query, Answer> answers = new LinkedHashMap<>();
     snapshot
         .answers()
-        .forEach(
-            (query, answer) -> {
-              if (answer instanceof Answer.Samples samples) {
-                List<Sample> changed = new ArrayList<>(samples.samples());
-                changed.replaceAll(change);
-                answers.put(query, samples.with(changed));
-              } else {
-                answers.put(query, answer);
-              }
-            });
+        .forEach((query, answer) -> {
+          if (answer instanceof Answer.Samples samples) {
+            List<Sample> changed = new ArrayList<>(samples.samples());
+            changed.replaceAll(change);
+            answers.put(query, samples.with(changed));
+          } else {
+            answers.put(query, answer);
+          }
+        });
     return new Snapshot(snapshot.at(), answers);
   }
 

@@ -78,11 +78,10 @@ class CheckReferenceTest {
 
     assertThat(status.toString()).startsWith("c is " + status.rating().word() + ": ");
     assertThat(status.voters())
-        .allSatisfy(
-            voter -> {
-              assertThat(voter.reason()).isNotBlank().doesNotEndWith(": ");
-              assertThat(voter.value().orElse(0)).isNotNaN();
-            });
+        .allSatisfy(voter -> {
+          assertThat(voter.reason()).isNotBlank().doesNotEndWith(": ");
+          assertThat(voter.value().orElse(0)).isNotNaN();
+        });
   }
 
   @Property(tries = 2000)
@@ -117,16 +116,15 @@ class CheckReferenceTest {
     Map<Query, Answer> answers = new LinkedHashMap<>();
     snapshot
         .answers()
-        .forEach(
-            (query, answer) -> {
-              if (answer instanceof Answer.Samples samples) {
-                List<Sample> order = new ArrayList<>(samples.samples());
-                Collections.shuffle(order, random);
-                answers.put(query, Answer.of(order));
-              } else {
-                answers.put(query, answer);
-              }
-            });
+        .forEach((query, answer) -> {
+          if (answer instanceof Answer.Samples samples) {
+            List<Sample> order = new ArrayList<>(samples.samples());
+            Collections.shuffle(order, random);
+            answers.put(query, Answer.of(order));
+          } else {
+            answers.put(query, answer);
+          }
+        });
     return new Snapshot(snapshot.at(), answers);
   }
 }

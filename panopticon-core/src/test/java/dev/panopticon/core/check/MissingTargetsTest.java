@@ -226,14 +226,13 @@ class MissingTargetsTest {
 
   private static Snapshot without(Snapshot whole, Map<String, String> lost) {
     Map<Query, Answer> left = new LinkedHashMap<>(whole.answers());
-    left.replaceAll(
-        (query, answer) ->
-            answer instanceof Answer.Samples samples
-                ? new Answer.Samples(
-                    samples.samples().stream().filter(sample -> !has(sample, lost)).toList(),
-                    List.of(),
-                    List.of(Labels.of(lost)))
-                : answer);
+    left.replaceAll((query, answer) ->
+        answer instanceof Answer.Samples samples
+            ? new Answer.Samples(
+                samples.samples().stream().filter(sample -> !has(sample, lost)).toList(),
+                List.of(),
+                List.of(Labels.of(lost)))
+            : answer);
     return new Snapshot(whole.at(), left);
   }
 
@@ -245,13 +244,12 @@ class MissingTargetsTest {
   /** Returns whether what was lost leaves no voter with one series of several in a query. */
   private static boolean hasTwoSeriesOrNone(Snapshot whole, Snapshot left, List<String> by) {
     return whole.answers().keySet().stream()
-        .allMatch(
-            query -> {
-              Map<List<String>, Integer> before = counts(whole, query, by);
-              Map<List<String>, Integer> after = counts(left, query, by);
-              return after.entrySet().stream()
-                  .allMatch(voter -> voter.getValue() != 1 || before.get(voter.getKey()).equals(1));
-            });
+        .allMatch(query -> {
+          Map<List<String>, Integer> before = counts(whole, query, by);
+          Map<List<String>, Integer> after = counts(left, query, by);
+          return after.entrySet().stream()
+              .allMatch(voter -> voter.getValue() != 1 || before.get(voter.getKey()).equals(1));
+        });
   }
 
   private static Map<List<String>, Integer> counts(

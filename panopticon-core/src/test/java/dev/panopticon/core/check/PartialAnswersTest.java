@@ -319,13 +319,12 @@ class PartialAnswersTest {
     Map<Query, Answer> answers = new LinkedHashMap<>();
     snapshot
         .answers()
-        .forEach(
-            (query, answer) ->
-                answers.put(
-                    query,
-                    answer instanceof Answer.Samples samples
-                        ? new Answer.Samples(change.apply(samples), List.of(), isPartial)
-                        : answer));
+        .forEach((query, answer) ->
+            answers.put(
+                query,
+                answer instanceof Answer.Samples samples
+                    ? new Answer.Samples(change.apply(samples), List.of(), isPartial)
+                    : answer));
     return new Snapshot(snapshot.at(), answers);
   }
 }

@@ -80,11 +80,10 @@ final class RandomChecks {
       }
     }
     if (random.nextInt(3) == 0) {
-      inputs.replaceAll(
-          input ->
-              random.nextInt(4) == 0 || input.alternatives().contains(Query.of("count(r)"))
-                  ? input
-                  : input.withMaxAge(MAX_AGE));
+      inputs.replaceAll(input ->
+          random.nextInt(4) == 0 || input.alternatives().contains(Query.of("count(r)"))
+              ? input
+              : input.withMaxAge(MAX_AGE));
     }
     Question question = new Question(inputs, Optional.empty(), joinOn, fold, absent);
     boolean isDivided = question.names().size() == 2 && random.nextBoolean();

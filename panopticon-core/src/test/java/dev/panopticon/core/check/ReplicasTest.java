@@ -122,12 +122,11 @@ class ReplicasTest {
 
   private static Snapshot shuffled(Snapshot snapshot, long seed) {
     Map<Query, Answer> answers = new LinkedHashMap<>(snapshot.answers());
-    answers.replaceAll(
-        (query, answer) -> {
-          List<Sample> samples = new ArrayList<>(samples(answer));
-          Collections.shuffle(samples, new Random(seed));
-          return answer instanceof Answer.Samples given ? given.with(samples) : answer;
-        });
+    answers.replaceAll((query, answer) -> {
+      List<Sample> samples = new ArrayList<>(samples(answer));
+      Collections.shuffle(samples, new Random(seed));
+      return answer instanceof Answer.Samples given ? given.with(samples) : answer;
+    });
     return new Snapshot(snapshot.at(), answers, List.of(), snapshot.replicas());
   }
 
@@ -145,15 +144,14 @@ class ReplicasTest {
   private static Snapshot bothOf(Snapshot a, Snapshot b) {
     Map<Query, Answer> answers = new LinkedHashMap<>();
     a.answers()
-        .forEach(
-            (query, answer) -> {
-              List<Sample> samples = new ArrayList<>();
-              samples(answer).forEach(sample -> samples.add(storedBy("a", sample)));
-              samples(b.answer(query)).forEach(sample -> samples.add(storedBy("b", sample)));
-              boolean isFailed =
-                  Stream.of(answer, b.answer(query)).anyMatch(Answer.Failed.class::isInstance);
-              answers.put(query, isFailed ? Answer.failed("down") : Answer.of(samples));
-            });
+        .forEach((query, answer) -> {
+          List<Sample> samples = new ArrayList<>();
+          samples(answer).forEach(sample -> samples.add(storedBy("a", sample)));
+          samples(b.answer(query)).forEach(sample -> samples.add(storedBy("b", sample)));
+          boolean isFailed =
+              Stream.of(answer, b.answer(query)).anyMatch(Answer.Failed.class::isInstance);
+          answers.put(query, isFailed ? Answer.failed("down") : Answer.of(samples));
+        });
     List<Labels> replicas = List.of(replica("a"), replica("b"));
     return new Snapshot(a.at(), answers, List.of(), Replicas.of(replicas));
   }

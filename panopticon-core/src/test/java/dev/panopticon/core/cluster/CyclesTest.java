@@ -71,11 +71,10 @@ class CyclesTest {
         .ofMaxSize(3)
         .list()
         .ofSize(names.size())
-        .map(
-            targets -> {
-              Map<String, Set<String>> needs = new LinkedHashMap<>();
-              names.forEach(name -> needs.put(name, targets.get(needs.size())));
-              return needs;
-            });
+        .map(targets -> {
+          Map<String, Set<String>> needs = new LinkedHashMap<>();
+          names.forEach(name -> needs.put(name, targets.get(needs.size())));
+          return needs;
+        });
   }
 }

@@ -56,10 +56,8 @@ public final class PlainAlertFloor {
         return alert.value("alert").equals("job")
             && checks(subjects)
                 .filter(one -> Signs.readsTargets(one.check()))
-                .anyMatch(
-                    one ->
-                        one.measured().rating() == Rating.UNKNOWN
-                            && Signs.provesFault(one.measured()));
+                .anyMatch(one ->
+                    one.measured().rating() == Rating.UNKNOWN && Signs.provesFault(one.measured()));
       }
     },
 
@@ -89,13 +87,12 @@ public final class PlainAlertFloor {
       @Override
       boolean applies(Labels alert, Duration age, List<ComponentStatus> subjects) {
         return checks(subjects)
-            .anyMatch(
-                one ->
-                    one.check().id().startsWith("job-")
-                        && one.check().bands().otherwise() == Rating.WARNING
-                        && one.check()
-                            .id()
-                            .endsWith(alert.value("alert").equals("errors") ? "-requests" : "-up"));
+            .anyMatch(one ->
+                one.check().id().startsWith("job-")
+                    && one.check().bands().otherwise() == Rating.WARNING
+                    && one.check()
+                        .id()
+                        .endsWith(alert.value("alert").equals("errors") ? "-requests" : "-up"));
       }
     };
 
@@ -108,21 +105,19 @@ public final class PlainAlertFloor {
 
   /** Takes the answers to {@link #QUERY} at the times of the rounds. */
   public PlainAlertFloor(Stream<Snapshot> snapshots) {
-    snapshots.forEach(
-        one ->
-            active.put(
-                one.at(),
-                one.answer(QUERY) instanceof Answer.Samples found
-                    ? found.samples().stream().map(Sample::labels).collect(Collectors.toSet())
-                    : Set.of()));
+    snapshots.forEach(one ->
+        active.put(
+            one.at(),
+            one.answer(QUERY) instanceof Answer.Samples found
+                ? found.samples().stream().map(Sample::labels).collect(Collectors.toSet())
+                : Set.of()));
   }
 
   /** Returns the alerts whose conditions hold, at each time. */
   public Map<Instant, Set<String>> active() {
     Map<Instant, Set<String>> all = new HashMap<>();
-    active.forEach(
-        (at, alerts) ->
-            all.put(at, alerts.stream().map(Labels::toString).collect(Collectors.toSet())));
+    active.forEach((at, alerts) ->
+        all.put(at, alerts.stream().map(Labels::toString).collect(Collectors.toSet())));
     return all;
   }
 
@@ -168,15 +163,12 @@ public final class PlainAlertFloor {
     String subject = alert.value("subject");
     Pattern selected = Pattern.compile("[\"|(]" + Pattern.quote(subject) + "[\"|)]");
     return status.components().stream()
-        .filter(
-            one ->
-                one.checks().stream()
-                    .anyMatch(
-                        check ->
-                            failingVoters(check)
-                                    .anyMatch(voter -> voter.identity().contains(subject))
-                                || check.check().queries().stream()
-                                    .anyMatch(query -> selected.matcher(query.text()).find())))
+        .filter(one ->
+            one.checks().stream()
+                .anyMatch(check ->
+                    failingVoters(check).anyMatch(voter -> voter.identity().contains(subject))
+                        || check.check().queries().stream()
+                            .anyMatch(query -> selected.matcher(query.text()).find())))
         .toList();
   }
 
@@ -187,13 +179,12 @@ public final class PlainAlertFloor {
   private static boolean isPaged(ComponentStatus subject, Round round) {
     return round.state().incidents().stream()
         .filter(incident -> incident.severity() == Rating.CRITICAL)
-        .flatMap(
-            incident ->
-                Stream.concat(
-                    incident.alerts().stream().map(Incident.Alert::component),
-                    incident.failures().stream()
-                        .filter(Failure::lasts)
-                        .map(failure -> failure.place().component())))
+        .flatMap(incident ->
+            Stream.concat(
+                incident.alerts().stream().map(Incident.Alert::component),
+                incident.failures().stream()
+                    .filter(Failure::lasts)
+                    .map(failure -> failure.place().component())))
         .anyMatch(subject.component().id()::equals);
   }
 
@@ -204,9 +195,8 @@ public final class PlainAlertFloor {
         + " "
         + subject.checks().stream()
             .filter(one -> !one.rating().isHealthy() || !one.measured().rating().isHealthy())
-            .map(
-                one ->
-                    "%s is %s (%s)".formatted(one.check().id(), one.rating().word(), one.reason()))
+            .map(one ->
+                "%s is %s (%s)".formatted(one.check().id(), one.rating().word(), one.reason()))
             .limit(2)
             .toList();
   }

@@ -157,11 +157,10 @@ public final class RandomClusters {
 
   /** Like {@link #improveOneVote}, but leaves the voter no other sample that could silence it. */
   void repairOneVoter() {
-    improve(
-        (theirs, place) -> {
-          Labels voter = theirs.get(place).labels();
-          theirs.replaceAll(one -> one.labels().equals(voter) ? Sample.of(voter, FINE) : one);
-        });
+    improve((theirs, place) -> {
+      Labels voter = theirs.get(place).labels();
+      theirs.replaceAll(one -> one.labels().equals(voter) ? Sample.of(voter, FINE) : one);
+    });
   }
 
   private void improve(ObjIntConsumer<List<Sample>> repair) {

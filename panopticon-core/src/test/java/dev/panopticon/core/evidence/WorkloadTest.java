@@ -32,18 +32,15 @@ class WorkloadTest {
   void ofPod_nameOfAnyLength_findsTheWorkload() {
     for (String name : GeneratedPods.workloads()) {
       podsByKind(name)
-          .forEach(
-              (kind, pods) -> {
-                Workload owner = new Workload("shop", kind, name);
-                Workload expected = name.length() < 57 ? owner : owner.asNamedByPods();
-                assertThat(name).startsWith(expected.name());
-                assertThat(pods)
-                    .map(
-                        pod ->
-                            Workload.ofPod(Labels.of("up", "namespace", "shop", "pod", pod))
-                                .orElseThrow())
-                    .containsOnly(expected);
-              });
+          .forEach((kind, pods) -> {
+            Workload owner = new Workload("shop", kind, name);
+            Workload expected = name.length() < 57 ? owner : owner.asNamedByPods();
+            assertThat(name).startsWith(expected.name());
+            assertThat(pods)
+                .map(pod ->
+                    Workload.ofPod(Labels.of("up", "namespace", "shop", "pod", pod)).orElseThrow())
+                .containsOnly(expected);
+          });
     }
   }
 

@@ -55,9 +55,8 @@ class BlamePathsTest {
     return String.join(
         ", ",
         path.stream()
-            .map(
-                step ->
-                    (step.component() + " " + step.rating().word() + " " + step.impact()).strip())
+            .map(step ->
+                (step.component() + " " + step.rating().word() + " " + step.impact()).strip())
             .toList());
   }
 
@@ -150,8 +149,7 @@ class BlamePathsTest {
 
     assertThat(status.rootCauses()).hasSize(100);
     assertThat(status.rootCauses())
-        .allSatisfy(
-            cause ->
-                assertThat(cause.takesDown()).containsExactly(cause.id().replace("db", "user")));
+        .allSatisfy(cause ->
+            assertThat(cause.takesDown()).containsExactly(cause.id().replace("db", "user")));
   }
 }

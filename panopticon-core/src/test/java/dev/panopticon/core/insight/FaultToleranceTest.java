@@ -107,11 +107,10 @@ class FaultToleranceTest {
     RandomNodes random = new RandomNodes(seed);
     Labels missing = seed % 2 == 0 ? Labels.none() : Labels.none().with("instance", "n2:1");
     Map<Query, Answer> answers = new LinkedHashMap<>(random.snapshot().answers());
-    answers.replaceAll(
-        (query, answer) ->
-            answer instanceof Answer.Samples all
-                ? new Answer.Samples(all.samples(), List.of(), List.of(missing))
-                : answer);
+    answers.replaceAll((query, answer) ->
+        answer instanceof Answer.Samples all
+            ? new Answer.Samples(all.samples(), List.of(), List.of(missing))
+            : answer);
     ClusterStatus status = random.cluster().evaluate(random.snapshot().with(answers));
     int survived = FaultTolerance.of(status).survivedLosses();
 

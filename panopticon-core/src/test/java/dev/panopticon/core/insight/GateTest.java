@@ -81,10 +81,9 @@ class GateTest {
     public Snapshot fetch(Collection<Query> queries) {
       Map<Query, Answer> answers = new LinkedHashMap<>();
       long at = shownTime.applyAsLong(now);
-      queries.forEach(
-          query ->
-              answers.put(
-                  query, isSilent.test(now) ? Answer.failed("no connection") : answer(query, at)));
+      queries.forEach(query ->
+          answers.put(
+              query, isSilent.test(now) ? Answer.failed("no connection") : answer(query, at)));
       now += 10;
       return new Snapshot(start.plusMillis(at), answers);
     }

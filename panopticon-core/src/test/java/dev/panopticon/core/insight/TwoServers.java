@@ -41,13 +41,12 @@ final class TwoServers {
   private static Snapshot store(Snapshot once, Function<Sample, List<Sample>> inOther) {
     Map<Query, Answer> answers = new LinkedHashMap<>();
     once.answers()
-        .forEach(
-            (query, answer) ->
-                answers.put(
-                    query,
-                    answer instanceof Answer.Samples samples
-                        ? samples.with(store(samples.samples(), inOther))
-                        : answer));
+        .forEach((query, answer) ->
+            answers.put(
+                query,
+                answer instanceof Answer.Samples samples
+                    ? samples.with(store(samples.samples(), inOther))
+                    : answer));
     return new Snapshot(once.at(), answers, once.remarks(), Replicas.of(SERVERS));
   }
 

@@ -210,17 +210,13 @@ final class BlameScene {
 
   static String causes(ClusterStatus status) {
     return status.rootCauses().stream()
-        .map(
-            cause ->
-                cause.id()
-                    + " "
-                    + cause.rating().word()
-                    + (status
-                            .component(cause.id())
-                            .filter(ComponentStatus::isRecovering)
-                            .isPresent()
-                        ? " recovering"
-                        : ""))
+        .map(cause ->
+            cause.id()
+                + " "
+                + cause.rating().word()
+                + (status.component(cause.id()).filter(ComponentStatus::isRecovering).isPresent()
+                    ? " recovering"
+                    : ""))
         .collect(Collectors.joining(", "));
   }
 }

@@ -153,10 +153,9 @@ class CauseTrackerTest {
     try (Watch watch =
         Panopticon.of(SHOP, queries -> snapshot("100/011", 0))
             .every(Duration.ofHours(1))
-            .onCause(
-                event -> {
-                  throw new IllegalStateException(text(event));
-                })
+            .onCause(event -> {
+              throw new IllegalStateException(text(event));
+            })
             .onProblem(problems::add)
             .start()) {
       assertThat(problems.poll(1, TimeUnit.MINUTES)).hasMessage("BEGAN web");

@@ -288,16 +288,11 @@ class ChangeFinderTest {
           List<Sample> samples =
               Stream.of(0, 1, 2)
                   .filter(i -> word.charAt(i) != '-')
-                  .map(
-                      i ->
-                          Sample.of(
-                              Labels.of(
-                                  "build",
-                                  "instance",
-                                  "n" + i,
-                                  "version",
-                                  word.substring(i, i + 1)),
-                              1))
+                  .map(i ->
+                      Sample.of(
+                          Labels.of(
+                              "build", "instance", "n" + i, "version", word.substring(i, i + 1)),
+                          1))
                   .toList();
           return new Snapshot(at, Map.of(Query.of("web version"), Answer.of(samples)));
         };

@@ -89,12 +89,11 @@ class FakeWatchTest {
 
   @Test
   void rate_fromAListener_keepsTheOrderForTheOthers() {
-    fake.onTransition(
-        transition -> {
-          if (transition.became("cache", WARNING)) {
-            fake.rate("cache", HEALTHY);
-          }
-        });
+    fake.onTransition(transition -> {
+      if (transition.became("cache", WARNING)) {
+        fake.rate("cache", HEALTHY);
+      }
+    });
     fake.onTransition(this::hear);
     fake.rate("cache", WARNING);
 
@@ -116,10 +115,9 @@ class FakeWatchTest {
 
   @Test
   void rate_listenerThrows_failsTheTest() {
-    fake.onTransition(
-        transition -> {
-          throw new IllegalStateException("wrong");
-        });
+    fake.onTransition(transition -> {
+      throw new IllegalStateException("wrong");
+    });
 
     assertThatIllegalStateException().isThrownBy(() -> fake.rate("db", UNKNOWN));
   }

@@ -37,9 +37,8 @@ class FirstFetchesTest extends WatchedSource {
       calls.add(queries.size());
       Snapshot sound = single(calls.size(), "healthy");
       return IntStream.range(0, queries.size())
-          .mapToObj(
-              i ->
-                  i < count ? sound : WatchedCluster.failed(queries.get(i), sound.at(), "too late"))
+          .mapToObj(i ->
+              i < count ? sound : WatchedCluster.failed(queries.get(i), sound.at(), "too late"))
           .toList();
     }
 
@@ -108,11 +107,9 @@ class FirstFetchesTest extends WatchedSource {
   }
 
   private static List<Watch> start(WatchPool pool, Store store, Duration interval) {
-    pool.addTogether(
-        () ->
-            List.of("a", "b", "c", "d")
-                .forEach(
-                    id -> Panopticon.of(CLUSTER.withId(id), store).every(interval).start(pool)));
+    pool.addTogether(() ->
+        List.of("a", "b", "c", "d")
+            .forEach(id -> Panopticon.of(CLUSTER.withId(id), store).every(interval).start(pool)));
     return List.copyOf(pool.watches().values());
   }
 }

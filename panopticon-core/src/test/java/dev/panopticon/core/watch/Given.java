@@ -105,9 +105,8 @@ final class Given {
   static Answer hosts(Map<String, Integer> values) {
     List<Sample> samples =
         values.entrySet().stream()
-            .map(
-                entry ->
-                    Sample.of(Labels.of("m", "instance", entry.getKey() + ":1"), entry.getValue()))
+            .map(entry ->
+                Sample.of(Labels.of("m", "instance", entry.getKey() + ":1"), entry.getValue()))
             .toList();
     return Answer.of(samples);
   }

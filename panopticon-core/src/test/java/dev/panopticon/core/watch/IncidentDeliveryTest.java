@@ -133,13 +133,12 @@ class IncidentDeliveryTest {
         Panopticon.of(Given.cluster(component("a")), queries -> Given.single(0, "critical"))
             .with(clock)
             .onProblem(problems::add)
-            .onIncident(
-                event -> {
-                  called.release();
-                  if (hangs.getAndSet(false)) {
-                    ManualClock.acquire(new Semaphore(0));
-                  }
-                });
+            .onIncident(event -> {
+              called.release();
+              if (hangs.getAndSet(false)) {
+                ManualClock.acquire(new Semaphore(0));
+              }
+            });
     try (Watch watch = builder.start()) {
       clock.awaitRound();
       ManualClock.acquire(called);

@@ -70,9 +70,8 @@ class MaintenanceTest {
     assertThat(round.transitions())
         .extracting(Transition::silence)
         .hasSize(3)
-        .allSatisfy(
-            why ->
-                assertThat(why).hasValue("maintenance of a until 2026-01-01T12:01:40Z: upgrade"));
+        .allSatisfy(why ->
+            assertThat(why).hasValue("maintenance of a until 2026-01-01T12:01:40Z: upgrade"));
   }
 
   @Test

@@ -42,11 +42,10 @@ class PanopticonListenersTest extends WatchedSource {
   void onTransition_listenerThrows_isReportedAndToldTheRest() {
     Panopticon panopticon =
         panopticon()
-            .onTransition(
-                transition -> {
-                  tell(transition);
-                  throw new IllegalStateException("mail server down: " + transition.subject());
-                });
+            .onTransition(transition -> {
+              tell(transition);
+              throw new IllegalStateException("mail server down: " + transition.subject());
+            });
     try (Watch watch = panopticon.start()) {
       clock.awaitRound();
       round(10, "critical");
@@ -68,12 +67,11 @@ class PanopticonListenersTest extends WatchedSource {
     int rounds = 3 * ListenerQueue.RoundQueue.MAX_ROUNDS;
     try (Watch watch =
         panopticon()
-            .onRound(
-                round -> {
-                  inListener.release();
-                  released.acquireUninterruptibly();
-                  seen.add(round);
-                })
+            .onRound(round -> {
+              inListener.release();
+              released.acquireUninterruptibly();
+              seen.add(round);
+            })
             .start()) {
       clock.awaitRound();
       ManualClock.acquire(inListener);
@@ -102,12 +100,11 @@ class PanopticonListenersTest extends WatchedSource {
     int rounds = ListenerQueue.MAX_EVENTS / 3 + ListenerQueue.RoundQueue.MAX_ROUNDS + 1;
     try (Watch watch =
         panopticon()
-            .onRound(
-                round -> {
-                  inListener.release();
-                  released.acquireUninterruptibly();
-                  round.transitions().forEach(this::tell);
-                })
+            .onRound(round -> {
+              inListener.release();
+              released.acquireUninterruptibly();
+              round.transitions().forEach(this::tell);
+            })
             .start()) {
       clock.awaitRound();
       ManualClock.acquire(inListener);
@@ -134,23 +131,21 @@ class PanopticonListenersTest extends WatchedSource {
     int rounds = 50;
     try (Watch watch =
         panopticon()
-            .onTransition(
-                transition -> {
-                  inListener.release();
-                  released.acquireUninterruptibly();
-                  tell(transition);
-                })
+            .onTransition(transition -> {
+              inListener.release();
+              released.acquireUninterruptibly();
+              tell(transition);
+            })
             .start()) {
       clock.awaitRound();
       for (int i = 1; i <= rounds; i++) {
         String rating = i % 2 == 0 ? "healthy" : "critical";
         long seconds = i * 10L;
-        answer.set(
-            () -> {
-              Snapshot snapshot = single(seconds, rating);
-              snapshots.add(new WeakReference<>(snapshot));
-              return snapshot;
-            });
+        answer.set(() -> {
+          Snapshot snapshot = single(seconds, rating);
+          snapshots.add(new WeakReference<>(snapshot));
+          return snapshot;
+        });
         clock.round();
       }
       ManualClock.acquire(inListener);
@@ -172,12 +167,11 @@ class PanopticonListenersTest extends WatchedSource {
     int rounds = ListenerQueue.MAX_EVENTS / 3 + 3;
     try (Watch watch =
         panopticon()
-            .onTransition(
-                transition -> {
-                  inListener.release();
-                  released.acquireUninterruptibly();
-                  tell(transition);
-                })
+            .onTransition(transition -> {
+              inListener.release();
+              released.acquireUninterruptibly();
+              tell(transition);
+            })
             .start()) {
       clock.awaitRound();
       round(10, "critical");
@@ -202,12 +196,11 @@ class PanopticonListenersTest extends WatchedSource {
     List<Snapshot> seen = new CopyOnWriteArrayList<>();
     try (Watch watch =
         panopticon()
-            .onRound(
-                round -> {
-                  inListener.release();
-                  released.acquireUninterruptibly();
-                  seen.add(new Snapshot(round.status().at(), java.util.Map.of()));
-                })
+            .onRound(round -> {
+              inListener.release();
+              released.acquireUninterruptibly();
+              seen.add(new Snapshot(round.status().at(), java.util.Map.of()));
+            })
             .start()) {
       clock.awaitRound();
       ManualClock.acquire(inListener);
@@ -225,15 +218,14 @@ class PanopticonListenersTest extends WatchedSource {
     Semaphore inListener = new Semaphore(0);
     Watch watch =
         panopticon()
-            .onRound(
-                round -> {
-                  inListener.release();
-                  try {
-                    new Semaphore(0).acquire();
-                  } catch (InterruptedException interrupted) {
-                    throw new IllegalStateException("interrupted", interrupted);
-                  }
-                })
+            .onRound(round -> {
+              inListener.release();
+              try {
+                new Semaphore(0).acquire();
+              } catch (InterruptedException interrupted) {
+                throw new IllegalStateException("interrupted", interrupted);
+              }
+            })
             .start();
     clock.awaitRound();
     ManualClock.acquire(inListener);
@@ -243,11 +235,10 @@ class PanopticonListenersTest extends WatchedSource {
 
     assertThat(problems).filteredOn(problem -> problem.contains("not delivered")).hasSize(3);
     assertThat(problems)
-        .anyMatch(
-            problem ->
-                problem.startsWith(
-                    "java.lang.IllegalStateException: the watch is closed and a listener did not"
-                        + " return, not delivered: a is critical since 2026-01-01T12:00:10Z: "));
+        .anyMatch(problem ->
+            problem.startsWith(
+                "java.lang.IllegalStateException: the watch is closed and a listener did not"
+                    + " return, not delivered: a is critical since 2026-01-01T12:00:10Z: "));
   }
 
   @Test
@@ -256,12 +247,11 @@ class PanopticonListenersTest extends WatchedSource {
     Semaphore closed = new Semaphore(0);
     watch.set(
         panopticon()
-            .onTransition(
-                transition -> {
-                  tell(transition);
-                  watch.get().close();
-                  closed.release();
-                })
+            .onTransition(transition -> {
+              tell(transition);
+              watch.get().close();
+              closed.release();
+            })
             .start());
     clock.awaitRound();
     answer.set(() -> single(10, "critical"));
@@ -279,10 +269,9 @@ class PanopticonListenersTest extends WatchedSource {
 
     ProblemHandler broken =
         new ProblemHandler(
-            java.util.Optional.of(
-                problem -> {
-                  throw new IllegalStateException("handler");
-                }));
+            java.util.Optional.of(problem -> {
+              throw new IllegalStateException("handler");
+            }));
     try (Logged logged = Logged.by(Watch.class)) {
       broken.report(new IllegalStateException("first"));
 

@@ -90,10 +90,9 @@ class PanopticonTest extends WatchedSource {
   void start_sourceThrows_isUnknownForThatRound() {
     try (Watch watch = panopticon().start()) {
       clock.awaitRound();
-      answer.set(
-          () -> {
-            throw new IllegalStateException("no route");
-          });
+      answer.set(() -> {
+        throw new IllegalStateException("no route");
+      });
       clock.round();
       assertThat(watch.status().rootCauses().get(0).reasons())
           .containsExactly(
@@ -198,11 +197,10 @@ class PanopticonTest extends WatchedSource {
     AtomicReference<Supplier<Cluster>> rules = new AtomicReference<>(() -> CLUSTER);
     try (Watch watch = panopticon(() -> rules.get().get()).start()) {
       clock.awaitRound();
-      rules.set(
-          () -> {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("rules/a.yaml: gone");
-          });
+      rules.set(() -> {
+        Thread.currentThread().interrupt();
+        throw new IllegalStateException("rules/a.yaml: gone");
+      });
       round(10, "critical");
       assertThat(watch.status().rating()).isEqualTo(Rating.CRITICAL);
     }
@@ -212,10 +210,9 @@ class PanopticonTest extends WatchedSource {
   @Test
   void start_rulesThrowAtFirst_startsNothing() {
     Panopticon panopticon =
-        panopticon(
-            () -> {
-              throw new IllegalStateException("bad rules");
-            });
+        panopticon(() -> {
+          throw new IllegalStateException("bad rules");
+        });
 
     assertThatThrownBy(panopticon::start).hasMessage("bad rules");
     assertThat(asked).hasValue(0);

@@ -57,14 +57,13 @@ final class RandomScript {
 
   Cluster cluster() {
     Map<String, Component.Builder> components = new LinkedHashMap<>();
-    times.forEach(
-        (check, hold) ->
-            components
-                .computeIfAbsent(check.component(), Component::builder)
-                .check(
-                    isOfRequests(check)
-                        ? Given.requests(check.component(), check.check(), hold)
-                        : Given.check(check.component(), check.check(), hold)));
+    times.forEach((check, hold) ->
+        components
+            .computeIfAbsent(check.component(), Component::builder)
+            .check(
+                isOfRequests(check)
+                    ? Given.requests(check.component(), check.check(), hold)
+                    : Given.check(check.component(), check.check(), hold)));
     List<Component.Builder> builders = new ArrayList<>(components.values());
     builders.get(1).dependsOn("a", Impact.soft());
     return Given.cluster(builders.toArray(Component.Builder[]::new));

@@ -53,24 +53,21 @@ final class ReferenceBlame {
   private List<Failure> causes(Failure effect) {
     boolean isDown =
         failures.stream()
-            .anyMatch(
-                own ->
-                    own.component().equals(effect.component())
-                        && own.check().equals("up")
-                        && !effect.rating().isWorseThan(own.rating())
-                        && certainCauses(own).isEmpty()
-                        && brokenMachines(own).isEmpty()
-                        && awaited(own).isEmpty());
+            .anyMatch(own ->
+                own.component().equals(effect.component())
+                    && own.check().equals("up")
+                    && !effect.rating().isWorseThan(own.rating())
+                    && certainCauses(own).isEmpty()
+                    && brokenMachines(own).isEmpty()
+                    && awaited(own).isEmpty());
     if (certainCauses(effect).isEmpty() && !effect.isSymptom()) {
       return brokenMachines(effect).isEmpty() ? awaited(effect) : brokenMachines(effect);
     }
     return !certainCauses(effect).isEmpty() || isDown
         ? certainCauses(effect)
         : candidates(effect)
-            .filter(
-                cause ->
-                    isReached(effect, cause, ReferenceBlame::isPossible)
-                        && comesFirst(cause, effect))
+            .filter(cause ->
+                isReached(effect, cause, ReferenceBlame::isPossible) && comesFirst(cause, effect))
             .toList();
   }
 
@@ -103,27 +100,23 @@ final class ReferenceBlame {
 
   private List<Failure> certainCauses(Failure effect) {
     return candidates(effect)
-        .filter(
-            cause ->
-                paths(effect.component(), cause.component(), Set.of()).stream()
-                        .anyMatch(
-                            path -> !effect.rating().isWorseThan(passed(path, cause.rating())))
-                    || (effect.isSymptom() && isReached(effect, cause, ReferenceBlame::isCertain)))
+        .filter(cause ->
+            paths(effect.component(), cause.component(), Set.of()).stream()
+                    .anyMatch(path -> !effect.rating().isWorseThan(passed(path, cause.rating())))
+                || (effect.isSymptom() && isReached(effect, cause, ReferenceBlame::isCertain)))
         .toList();
   }
 
   private Stream<Failure> candidates(Failure effect) {
     return failures.stream()
-        .filter(
-            cause ->
-                !cause.component().equals(effect.component())
-                    && !effect.rating().isWorseThan(cause.rating()))
+        .filter(cause ->
+            !cause.component().equals(effect.component())
+                && !effect.rating().isWorseThan(cause.rating()))
         .filter(cause -> cause.second() <= effect.second() + 120 && !isTooOld(cause, effect))
-        .filter(
-            cause ->
-                cause.component().equals("host")
-                    ? isOn(effect, cause.host())
-                    : cause.rating() == Rating.CRITICAL || !effect.check().equals("up"));
+        .filter(cause ->
+            cause.component().equals("host")
+                ? isOn(effect, cause.host())
+                : cause.rating() == Rating.CRITICAL || !effect.check().equals("up"));
   }
 
   /** A component whose own requests still fail is never too old for a symptom. */
@@ -145,10 +138,9 @@ final class ReferenceBlame {
             .anyMatch(path -> path.stream().allMatch(ReferenceBlame::isPossible));
     return (effect.isSymptom() && needsOthers)
         || failures.stream()
-            .filter(
-                own ->
-                    own.equals(effect)
-                        || (own.component().equals(effect.component()) && own.check().equals("up")))
+            .filter(own ->
+                own.equals(effect)
+                    || (own.component().equals(effect.component()) && own.check().equals("up")))
             .anyMatch(own -> own.host().equals(host));
   }
 

@@ -141,9 +141,8 @@ final class SimulatedRequests {
           + "\n";
     }
     StringBuilder samples = new StringBuilder();
-    routes.forEach(
-        (name, route) ->
-            samples.append("n{route=\"" + name + "\"} " + result(input, route) + "\n"));
+    routes.forEach((name, route) ->
+        samples.append("n{route=\"" + name + "\"} " + result(input, route) + "\n"));
     return samples.toString();
   }
 

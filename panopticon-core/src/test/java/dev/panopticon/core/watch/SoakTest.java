@@ -122,13 +122,12 @@ class SoakTest {
             .onProblem(problem -> count(problem, problems))
             .onRound(round -> clock.hear(round.status().at()))
             .onRound(history)
-            .onTransition(
-                transition -> {
-                  heard.add(transition);
-                  if (heard.size() % 3 == 0) {
-                    throw new IllegalStateException("mail server down");
-                  }
-                })
+            .onTransition(transition -> {
+              heard.add(transition);
+              if (heard.size() % 3 == 0) {
+                throw new IllegalStateException("mail server down");
+              }
+            })
             .start();
     clock.awaitLastRound();
     watch.close();

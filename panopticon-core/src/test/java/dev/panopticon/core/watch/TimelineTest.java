@@ -146,11 +146,10 @@ class TimelineTest {
     Stream<Snapshot> snapshots =
         Stream.of("0 healthy", "60 critical", "90 healthy", "1000 warning", "1003 healthy")
             .map(moment -> moment.split(" "))
-            .map(
-                moment ->
-                    Given.snapshot(
-                        Given.at(Long.parseLong(moment[0])),
-                        Map.of(a, Given.answer(moment[1]), b, Given.answer("healthy"))));
+            .map(moment ->
+                Given.snapshot(
+                    Given.at(Long.parseLong(moment[0])),
+                    Map.of(a, Given.answer(moment[1]), b, Given.answer("healthy"))));
 
     assertThat(Timeline.of(cluster, snapshots, Duration.ofMinutes(15)).explain())
         .isEqualTo(
@@ -274,11 +273,10 @@ class TimelineTest {
     int length = TestSize.of(100_000);
     Stream<Snapshot> snapshots =
         IntStream.range(0, length)
-            .mapToObj(
-                i -> {
-                  assertThat(rated).hasValue(i);
-                  return Given.single(i, "healthy");
-                });
+            .mapToObj(i -> {
+              assertThat(rated).hasValue(i);
+              return Given.single(i, "healthy");
+            });
 
     Timeline timeline = Timeline.of(cluster, snapshots, MINUTE);
 
@@ -347,16 +345,15 @@ class TimelineTest {
    * The incidents of a cluster are open just while it is not healthy, and reach its worst ratings.
    */
   private static void assertCover(List<Incident> found, Map<Instant, Rating> ratings, int atMost) {
-    ratings.forEach(
-        (at, rating) ->
-            assertThat(
-                    found.stream()
-                        .filter(one -> !one.from().isAfter(at))
-                        .filter(one -> one.to().isAfter(at) || !one.isOver())
-                        .map(Incident::worst)
-                        .reduce(Rating.HEALTHY, Rating::worst))
-                .as("at %s", at)
-                .isBetween(rating, rating.isHealthy() ? rating : Rating.CRITICAL));
+    ratings.forEach((at, rating) ->
+        assertThat(
+                found.stream()
+                    .filter(one -> !one.from().isAfter(at))
+                    .filter(one -> one.to().isAfter(at) || !one.isOver())
+                    .map(Incident::worst)
+                    .reduce(Rating.HEALTHY, Rating::worst))
+            .as("at %s", at)
+            .isBetween(rating, rating.isHealthy() ? rating : Rating.CRITICAL));
     for (Incident period : incidents(ratings, atMost)) {
       assertThat(found)
           .filteredOn(one -> !one.from().isBefore(period.from()) && !one.to().isAfter(period.to()))

@@ -26,17 +26,15 @@ class TrackerPropertiesTest {
     private final Map<String, Instant> since = new LinkedHashMap<>();
 
     Reference(RandomScript script) {
-      script.times.forEach(
-          (check, times) ->
-              checks.put(check, new ReferenceGaps(times, RandomScript.isOfRequests(check))));
+      script.times.forEach((check, times) ->
+          checks.put(check, new ReferenceGaps(times, RandomScript.isOfRequests(check))));
     }
 
     /** Returns the transitions as text. */
     List<String> next(RandomScript script) {
       Map<Subject, Rating> held = new LinkedHashMap<>();
-      checks.forEach(
-          (check, tracker) ->
-              held.put(check, tracker.next(script.at(), script.answers.getOrDefault(check, ""))));
+      checks.forEach((check, tracker) ->
+          held.put(check, tracker.next(script.at(), script.answers.getOrDefault(check, ""))));
       Rating ac = held.getOrDefault(RandomScript.CHECKS.get(0), Rating.UNKNOWN);
       Rating ad = held.getOrDefault(RandomScript.CHECKS.get(1), Rating.UNKNOWN);
       Rating bc = held.getOrDefault(RandomScript.CHECKS.get(2), Rating.UNKNOWN);
@@ -165,14 +163,13 @@ class TrackerPropertiesTest {
           state.maintenance().stream().noneMatch(window -> window.isActive(script.at()));
       state
           .subjects()
-          .forEach(
-              (subject, tracked) -> {
-                Rating known = heard.getOrDefault(subject, Rating.HEALTHY);
-                assertThat(tracked.told()).isEqualTo(known);
-                if (isQuietTime) {
-                  assertThat(known).isEqualTo(tracked.standing().rating());
-                }
-              });
+          .forEach((subject, tracked) -> {
+            Rating known = heard.getOrDefault(subject, Rating.HEALTHY);
+            assertThat(tracked.told()).isEqualTo(known);
+            if (isQuietTime) {
+              assertThat(known).isEqualTo(tracked.standing().rating());
+            }
+          });
     }
   }
 
@@ -201,11 +198,10 @@ class TrackerPropertiesTest {
       }
       state
           .subjects()
-          .forEach(
-              (subject, tracked) ->
-                  assertThat(heard.getOrDefault(subject, Rating.HEALTHY))
-                      .as("%s", subject)
-                      .isEqualTo(tracked.standing().rating()));
+          .forEach((subject, tracked) ->
+              assertThat(heard.getOrDefault(subject, Rating.HEALTHY))
+                  .as("%s", subject)
+                  .isEqualTo(tracked.standing().rating()));
     }
   }
 

@@ -174,11 +174,10 @@ class WatchPoolTest extends WatchedSource {
   @Test
   void close_byAListener_deliversTheRest() {
     tenant("a", ONCE, queries -> next("critical"))
-        .onTransition(
-            transition -> {
-              pool.close();
-              tell(transition);
-            })
+        .onTransition(transition -> {
+          pool.close();
+          tell(transition);
+        })
         .start(pool);
     await().until(() -> told.size() == 3);
 
@@ -192,19 +191,16 @@ class WatchPoolTest extends WatchedSource {
   void close_whileClustersComeAndGo_publishesNothingAfterwards() {
     IntStream.range(0, 400)
         .parallel()
-        .forEach(
-            i -> {
-              Watch watch =
-                  tenant("t" + i, Duration.ofMillis(1), queries -> next("critical"))
-                      .onTransition(this::tell)
-                      .start(pool);
-              if (i % 2 == 0) {
-                await()
-                    .pollInterval(Duration.ofMillis(1))
-                    .until(() -> watch.lastRound().isPresent());
-              }
-              watch.close();
-            });
+        .forEach(i -> {
+          Watch watch =
+              tenant("t" + i, Duration.ofMillis(1), queries -> next("critical"))
+                  .onTransition(this::tell)
+                  .start(pool);
+          if (i % 2 == 0) {
+            await().pollInterval(Duration.ofMillis(1)).until(() -> watch.lastRound().isPresent());
+          }
+          watch.close();
+        });
 
     assertThat(pool.watches()).isEmpty();
     assertThat(told.size() % 3).isZero();

@@ -67,10 +67,9 @@ class WatchedFamiliesTest extends WatchedSource {
       clock.awaitRound();
       assertThat(watch.status().ratingOf("a")).isEqualTo(Rating.CRITICAL);
 
-      answer.set(
-          () -> {
-            throw new IllegalStateException("no route");
-          });
+      answer.set(() -> {
+        throw new IllegalStateException("no route");
+      });
       clock.round();
       assertThat(watch.status().component("a")).isPresent();
 
@@ -99,20 +98,19 @@ class WatchedFamiliesTest extends WatchedSource {
                 Given.query("a", "c"),
                 Given.answer("critical")));
     Map.of("healthy", Rating.HEALTHY, "failed", Rating.CRITICAL)
-        .forEach(
-            (discovery, expected) -> {
-              Snapshot first =
-                  Given.snapshot(
-                      Given.at(0), Map.of(Given.query("family", "c"), Given.answer(discovery)));
-              TrackerState before =
-                  TrackerState.empty()
-                      .step(Cluster.of("test", List.of(family)), first)
-                      .orElseThrow()
-                      .state();
+        .forEach((discovery, expected) -> {
+          Snapshot first =
+              Given.snapshot(
+                  Given.at(0), Map.of(Given.query("family", "c"), Given.answer(discovery)));
+          TrackerState before =
+              TrackerState.empty()
+                  .step(Cluster.of("test", List.of(family)), first)
+                  .orElseThrow()
+                  .state();
 
-              assertThat(before.step(joined, failing).orElseThrow().status().ratingOf("a"))
-                  .isEqualTo(expected);
-            });
+          assertThat(before.step(joined, failing).orElseThrow().status().ratingOf("a"))
+              .isEqualTo(expected);
+        });
   }
 
   /** Has found the member {@code a}. */
@@ -145,10 +143,9 @@ class WatchedFamiliesTest extends WatchedSource {
       clock.awaitRound();
       answer(10, Answer.of(List.of()), "critical");
       clock.round();
-      watch.onTransition(
-          transition ->
-              List.of("a", "a/c", "later", "family/typo")
-                  .forEach(id -> transition.became(id, Rating.CRITICAL)));
+      watch.onTransition(transition ->
+          List.of("a", "a/c", "later", "family/typo")
+              .forEach(id -> transition.became(id, Rating.CRITICAL)));
       answer(20, Given.answer("healthy"), "critical");
       clock.round();
     }

@@ -151,11 +151,8 @@ class WitnessesTest {
             .build();
     ClusterStatus measured = evaluate(List.of(app), Map.of("up", "0", "served", "0"));
     ClusterStatus waiting =
-        measured.withChecks(
-            (component, check) ->
-                check.check().isUp()
-                    ? check.held(Rating.HEALTHY, check.evidence(), "waits")
-                    : check);
+        measured.withChecks((component, check) ->
+            check.check().isUp() ? check.held(Rating.HEALTHY, check.evidence(), "waits") : check);
 
     for (ClusterStatus status : List.of(measured, waiting)) {
       assertThat(status.summary())
@@ -171,17 +168,15 @@ class WitnessesTest {
   /** Each metric has a digit for each host, or a dash for no sample. */
   private static ClusterStatus evaluate(List<Component> components, Map<String, String> metrics) {
     Map<Query, Answer> answers = new HashMap<>();
-    metrics.forEach(
-        (metric, values) -> {
-          List<Sample> samples = new ArrayList<>();
-          for (int i = 0; i < values.length(); i++) {
-            if (values.charAt(i) != '-') {
-              samples.add(
-                  Sample.of(Labels.of(metric, "instance", "n" + i), values.charAt(i) - '0'));
-            }
-          }
-          answers.put(Query.of(metric), Answer.of(samples.toArray(Sample[]::new)));
-        });
+    metrics.forEach((metric, values) -> {
+      List<Sample> samples = new ArrayList<>();
+      for (int i = 0; i < values.length(); i++) {
+        if (values.charAt(i) != '-') {
+          samples.add(Sample.of(Labels.of(metric, "instance", "n" + i), values.charAt(i) - '0'));
+        }
+      }
+      answers.put(Query.of(metric), Answer.of(samples.toArray(Sample[]::new)));
+    });
     return Cluster.of("test", components).evaluate(new Snapshot(Given.NOON, answers));
   }
 }

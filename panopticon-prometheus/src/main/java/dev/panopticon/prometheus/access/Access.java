@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,8 +55,7 @@ public final class Access {
   private Access(Builder builder) {
     TlsFiles files = new TlsFiles(List.copyOf(builder.authorities), builder.client);
     connections =
-        new Connections(
-            new Connections.Settings(files, builder.isTls13Only, builder.proxy));
+        new Connections(new Connections.Settings(files, builder.isTls13Only, builder.proxy));
     credentials = builder.credentials;
     headers = List.copyOf(builder.headers);
     parameters = String.join("&", builder.parameters);

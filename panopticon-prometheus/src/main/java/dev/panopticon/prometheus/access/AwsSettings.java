@@ -52,10 +52,8 @@ final class AwsSettings {
     }
     String secretKey =
         variable("AWS_SECRET_ACCESS_KEY")
-            .orElseThrow(
-                () ->
-                    new AccessException(
-                        "AWS_ACCESS_KEY_ID is set, but AWS_SECRET_ACCESS_KEY is not"));
+            .orElseThrow(() ->
+                new AccessException("AWS_ACCESS_KEY_ID is set, but AWS_SECRET_ACCESS_KEY is not"));
     return AwsKeys.checked(accessKey.get(), secretKey, variable("AWS_SESSION_TOKEN"));
   }
 

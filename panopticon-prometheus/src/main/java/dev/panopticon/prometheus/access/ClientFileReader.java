@@ -104,13 +104,12 @@ final class ClientFileReader {
     Set<String> seen = new HashSet<>();
     for (Text text : root.texts("servers")) {
       server(text)
-          .ifPresent(
-              server -> {
-                servers.add(server);
-                if (!seen.add(ServerAddress.base(server))) {
-                  mistakes.add(text.place(), "duplicate server: remove one");
-                }
-              });
+          .ifPresent(server -> {
+            servers.add(server);
+            if (!seen.add(ServerAddress.base(server))) {
+              mistakes.add(text.place(), "duplicate server: remove one");
+            }
+          });
     }
     return servers;
   }

@@ -1,17 +1,12 @@
 package dev.panopticon.prometheus.access;
 
 import java.net.http.HttpClient;
-import java.util.Arrays;
 import java.util.Collections;
-import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Builds HTTP clients, and ends their threads and connections on request. Not thread-safe. */
 final class ClosableClients {

@@ -272,9 +272,8 @@ final class ConfigSection {
     List<String> lines() {
       return all.stream()
           .sorted(Comparator.comparingInt(Mistake::line).thenComparingInt(Mistake::column))
-          .map(
-              mistake ->
-                  "%s:%d:%d: %s".formatted(file, mistake.line, mistake.column, mistake.message))
+          .map(mistake ->
+              "%s:%d:%d: %s".formatted(file, mistake.line, mistake.column, mistake.message))
           .map(VisibleText::of)
           .distinct()
           .toList();

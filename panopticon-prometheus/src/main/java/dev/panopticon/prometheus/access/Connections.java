@@ -11,7 +11,6 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.function.LongSupplier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -123,10 +122,9 @@ final class Connections {
     return NetworkFailure.connecting(failure)
         .or(() -> NetworkFailure.tls(failure, objection.isEmpty() ? versions() : also))
         .map(why -> "cannot connect" + to + by + ": " + why)
-        .orElseGet(
-            () ->
-                "the connection%s broke: %s%s"
-                    .formatted(to, NetworkFailure.breaking(failure, advice(server)), also));
+        .orElseGet(() ->
+            "the connection%s broke: %s%s"
+                .formatted(to, NetworkFailure.breaking(failure, advice(server)), also));
   }
 
   private String versions() {

@@ -71,10 +71,8 @@ final class HttpConfigReader {
             .takeWhile(key -> !key.equals(map.name()))
             .filter(outer::has)
             .findFirst();
-    other.ifPresent(
-        key ->
-            map.add(
-                map.place(), "%s and %s cannot be combined: keep one".formatted(map.name(), key)));
+    other.ifPresent(key ->
+        map.add(map.place(), "%s and %s cannot be combined: keep one".formatted(map.name(), key)));
     return other.isEmpty();
   }
 

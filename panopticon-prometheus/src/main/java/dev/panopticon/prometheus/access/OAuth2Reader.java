@@ -47,12 +47,11 @@ final class OAuth2Reader {
       parameters.put("scope", String.join(" ", scopes));
     }
     map.section("endpoint_params")
-        .ifPresent(
-            more -> {
-              for (String name : more.names()) {
-                more.text(name).ifPresent(value -> parameters.put(name, value.text()));
-              }
-            });
+        .ifPresent(more -> {
+          for (String name : more.names()) {
+            more.text(name).ifPresent(value -> parameters.put(name, value.text()));
+          }
+        });
     return parameters;
   }
 

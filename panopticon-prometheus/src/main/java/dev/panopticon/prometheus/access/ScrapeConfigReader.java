@@ -103,11 +103,10 @@ final class ScrapeConfigReader {
   private static String path(ConfigSection map) {
     Optional<Text> path = map.text("metrics_path");
     path.filter(text -> !text.text().matches("/[^?#]*"))
-        .ifPresent(
-            text ->
-                map.add(
-                    text.place(),
-                    "metrics_path must begin with /, and parameters belong in params: { NAME: [VALUE] }"));
+        .ifPresent(text ->
+            map.add(
+                text.place(),
+                "metrics_path must begin with /, and parameters belong in params: { NAME: [VALUE] }"));
     return path.map(Text::text).orElse("/metrics");
   }
 
@@ -115,15 +114,14 @@ final class ScrapeConfigReader {
   private static String query(ConfigSection map, Access.Builder access) {
     StringJoiner query = new StringJoiner("&");
     map.section("params")
-        .ifPresent(
-            params -> {
-              for (String name : params.names()) {
-                for (Text value : params.texts(name)) {
-                  query.add(encoded(name) + "=" + encoded(value.text()));
-                  access.redactIfSecret(name, value.text());
-                }
-              }
-            });
+        .ifPresent(params -> {
+          for (String name : params.names()) {
+            for (Text value : params.texts(name)) {
+              query.add(encoded(name) + "=" + encoded(value.text()));
+              access.redactIfSecret(name, value.text());
+            }
+          }
+        });
     return query.toString();
   }
 
@@ -141,12 +139,11 @@ final class ScrapeConfigReader {
     }
     Map<String, String> labels = new HashMap<>();
     map.section("labels")
-        .ifPresent(
-            section -> {
-              for (String name : section.names()) {
-                section.text(name).ifPresent(value -> labels.put(name, value.text()));
-              }
-            });
+        .ifPresent(section -> {
+          for (String name : section.names()) {
+            section.text(name).ifPresent(value -> labels.put(name, value.text()));
+          }
+        });
     map.end();
     return new Group(place(map.place()), targets, labels);
   }

@@ -84,13 +84,12 @@ record SigV4(AwsKeys.Source keys, String region, String service, InstantSource c
     request
         .headers()
         .map()
-        .forEach(
-            (name, values) -> {
-              String lower = name.toLowerCase(Locale.ROOT);
-              if (lower.equals("content-type") || lower.startsWith("x-amz-")) {
-                headers.put(lower, String.join(",", values).replaceAll(" +", " "));
-              }
-            });
+        .forEach((name, values) -> {
+          String lower = name.toLowerCase(Locale.ROOT);
+          if (lower.equals("content-type") || lower.startsWith("x-amz-")) {
+            headers.put(lower, String.join(",", values).replaceAll(" +", " "));
+          }
+        });
     return headers;
   }
 

@@ -103,13 +103,12 @@ final class TokenEndpoint {
     List<String> hidden = new ArrayList<>(basic.secrets());
     hidden.add(secret);
     StringJoiner form = new StringJoiner("&");
-    parameters.forEach(
-        (name, value) -> {
-          form.add(QueryString.pair(name, value));
-          if (SECRET_PARAMETER.matcher(name).find()) {
-            hidden.add(value);
-          }
-        });
+    parameters.forEach((name, value) -> {
+      form.add(QueryString.pair(name, value));
+      if (SECRET_PARAMETER.matcher(name).find()) {
+        hidden.add(value);
+      }
+    });
     secrets.add(hidden);
     HttpRequest.Builder request =
         HttpRequest.newBuilder(url)
@@ -133,12 +132,9 @@ final class TokenEndpoint {
             .client(owner)
             .sendAsync(
                 request,
-                BodyHandlers.ofByteArrayConsumer(
-                    part ->
-                        part.ifPresent(
-                            bytes ->
-                                body.write(
-                                    bytes, 0, Math.min(bytes.length, MAX_BYTES - body.size())))));
+                BodyHandlers.ofByteArrayConsumer(part ->
+                    part.ifPresent(bytes ->
+                        body.write(bytes, 0, Math.min(bytes.length, MAX_BYTES - body.size())))));
     try {
       int status = reply.get(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS).statusCode();
       return new Reply(status, fields(body.toString(UTF_8)));

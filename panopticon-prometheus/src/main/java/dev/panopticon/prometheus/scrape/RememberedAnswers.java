@@ -31,9 +31,8 @@ final class RememberedAnswers {
     List<Element> wanted =
         samples.stream()
             .filter(sample -> poll.mayWant(sample.labels().metric()))
-            .map(
-                sample ->
-                    new Element(labelSet(sample.labels()), sample.value(), sample.epochMillis()))
+            .map(sample ->
+                new Element(labelSet(sample.labels()), sample.value(), sample.epochMillis()))
             .toList();
     Map<LabelSet, Boolean> targets = new LinkedHashMap<>();
     areScraped.forEach((target, isScraped) -> targets.put(labelSet(target), isScraped));

@@ -63,13 +63,12 @@ final class ScrapeAnswers {
             .addAll(scrape.remarks());
       }
     }
-    problems.forEach(
-        (job, each) -> {
-          missing.add(job.labels());
-          if (each.stream().anyMatch(TargetFiles.Problem::isUnlisted)) {
-            unknown.add(job.labels());
-          }
-        });
+    problems.forEach((job, each) -> {
+      missing.add(job.labels());
+      if (each.stream().anyMatch(TargetFiles.Problem::isUnlisted)) {
+        unknown.add(job.labels());
+      }
+    });
     missing.forEach(target -> areScraped.put(target, false));
     samples = RecordedSamples.of(all, at).lacking(missing);
     aboutAll =
@@ -89,12 +88,11 @@ final class ScrapeAnswers {
         .forEach((text, answer) -> found.put(Query.of(text), answer));
     Map<Labels, List<String>> unsaid = new LinkedHashMap<>(aboutTargets);
     Map<Query, Answer> answers = new LinkedHashMap<>();
-    found.forEach(
-        (query, answer) -> {
-          List<Labels> ups = ups(answer);
-          ups.forEach(unsaid::remove);
-          answers.put(query, withWarnings(answer, ups));
-        });
+    found.forEach((query, answer) -> {
+      List<Labels> ups = ups(answer);
+      ups.forEach(unsaid::remove);
+      answers.put(query, withWarnings(answer, ups));
+    });
     List<String> remarks = new ArrayList<>(aboutAll);
     unsaid.values().forEach(remarks::addAll);
     return new Snapshot(at, answers, Text.limit(remarks, MAX_REMARKS));

@@ -51,21 +51,19 @@ final class ScrapeBatch implements AutoCloseable {
   /** Scrapes each target, and returns the results in order. */
   List<Scraper.Result> run(Map<ScrapeTarget, Scraper> scrapers) throws InterruptedException {
     Map<ScrapeTarget, CompletableFuture<Scraper.Result>> begun = new LinkedHashMap<>();
-    scrapers.forEach(
-        (target, scraper) ->
-            begun.put(
-                target,
-                CompletableFuture.supplyAsync(() -> scrape(target, scraper), workers)
-                    .exceptionally(error -> scraper.broken(target, error))));
+    scrapers.forEach((target, scraper) ->
+        begun.put(
+            target,
+            CompletableFuture.supplyAsync(() -> scrape(target, scraper), workers)
+                .exceptionally(error -> scraper.broken(target, error))));
     workers.shutdown();
     var _ = workers.awaitTermination(left().toNanos(), TimeUnit.NANOSECONDS);
     List<Scraper.Result> scrapes = new ArrayList<>();
-    scrapers.forEach(
-        (target, scraper) -> {
-          CompletableFuture<Scraper.Result> scrape =
-              begun.getOrDefault(target, new CompletableFuture<>());
-          scrapes.add(scrape.isDone() ? scrape.join() : unfinished(target, scraper));
-        });
+    scrapers.forEach((target, scraper) -> {
+      CompletableFuture<Scraper.Result> scrape =
+          begun.getOrDefault(target, new CompletableFuture<>());
+      scrapes.add(scrape.isDone() ? scrape.join() : unfinished(target, scraper));
+    });
     return scrapes;
   }
 

@@ -51,12 +51,11 @@ record ScrapeTarget(URI address, Map<String, String> labels) {
     String usedScheme = lower(own.getOrDefault(SCHEME, scheme));
     String authority = withPort(target, usedScheme);
     Map<String, String> labels = new TreeMap<>(Map.of(JOB, job, INSTANCE, authority));
-    own.forEach(
-        (name, value) -> {
-          if (!name.startsWith("__") && !value.isEmpty()) {
-            labels.put(name, value);
-          }
-        });
+    own.forEach((name, value) -> {
+      if (!name.startsWith("__") && !value.isEmpty()) {
+        labels.put(name, value);
+      }
+    });
     URI address = address(usedScheme, authority, own.getOrDefault(PATH, path));
     String all = query(query, own);
     return new ScrapeTarget(
@@ -65,14 +64,13 @@ record ScrapeTarget(URI address, Map<String, String> labels) {
 
   private static String query(String ofJob, Map<String, String> own) {
     Map<String, String> set = new TreeMap<>();
-    own.forEach(
-        (name, value) -> {
-          if (name.startsWith(PARAMETER)) {
-            set.put(
-                name.substring(PARAMETER.length()) + "=",
-                URLEncoder.encode(value, StandardCharsets.UTF_8));
-          }
-        });
+    own.forEach((name, value) -> {
+      if (name.startsWith(PARAMETER)) {
+        set.put(
+            name.substring(PARAMETER.length()) + "=",
+            URLEncoder.encode(value, StandardCharsets.UTF_8));
+      }
+    });
     Stream<String> kept =
         Stream.of(ofJob.split("&"))
             .filter(pair -> !pair.isEmpty() && set.keySet().stream().noneMatch(pair::startsWith));
@@ -166,13 +164,12 @@ record ScrapeTarget(URI address, Map<String, String> labels) {
   Labels merged(Map<String, String> exposed) {
     Map<String, String> merged = new HashMap<>(exposed);
     List<String> hidden = new ArrayList<>();
-    labels.forEach(
-        (name, value) -> {
-          merged.put(name, value);
-          if (!exposed.getOrDefault(name, "").isEmpty()) {
-            hidden.add(name);
-          }
-        });
+    labels.forEach((name, value) -> {
+      merged.put(name, value);
+      if (!exposed.getOrDefault(name, "").isEmpty()) {
+        hidden.add(name);
+      }
+    });
     hidden.sort(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()));
     for (String name : hidden) {
       String aside = ASIDE + name;

@@ -67,9 +67,8 @@ final class TargetFiles {
       Known now = read(file, known.getOrDefault(file, NOTHING));
       known.put(file, now);
       now.problem()
-          .ifPresent(
-              problem ->
-                  problems.accept(new Problem("target file " + problem, now.targets().isEmpty())));
+          .ifPresent(problem ->
+              problems.accept(new Problem("target file " + problem, now.targets().isEmpty())));
       all.addAll(now.targets());
     }
     return all;

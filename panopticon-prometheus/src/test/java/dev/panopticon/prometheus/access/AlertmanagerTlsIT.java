@@ -95,11 +95,8 @@ class AlertmanagerTlsIT {
         .silences()
         .create(new Silence("two", List.of("consul"), now, now.plusSeconds(600), "Ann", "Seen"));
     Polling.await()
-        .untilAsserted(
-            () ->
-                assertThat(get("alerts?silenced=false"))
-                    .contains("\"red\"")
-                    .doesNotContain("blue\""));
+        .untilAsserted(() ->
+            assertThat(get("alerts?silenced=false")).contains("\"red\"").doesNotContain("blue\""));
 
     try (AlertDelivery restarted = alertmanager.start()) {
       restarted.accept(round("one", "green", "healthy"));

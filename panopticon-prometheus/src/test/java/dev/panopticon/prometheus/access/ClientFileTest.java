@@ -168,11 +168,10 @@ class ClientFileTest {
     return Arrays.stream(Files.readString(BROKEN).split("(?m)^== "))
         .skip(1)
         .map(block -> block.split("\n", 2))
-        .map(
-            titleAndRest -> {
-              String[] yamlAndTold = titleAndRest[1].split("(?m)^--\n", 2);
-              return Arguments.of(titleAndRest[0], yamlAndTold[0], yamlAndTold[1].strip());
-            });
+        .map(titleAndRest -> {
+          String[] yamlAndTold = titleAndRest[1].split("(?m)^--\n", 2);
+          return Arguments.of(titleAndRest[0], yamlAndTold[0], yamlAndTold[1].strip());
+        });
   }
 
   @ParameterizedTest

@@ -65,11 +65,10 @@ abstract class GuardedPrometheus {
     PrometheusSource source = PrometheusSource.at(prometheus.uri("localhost")).withAccess(right());
     Path log = serverFolder.resolve("prometheus.log");
     Polling.await()
-        .untilAsserted(
-            () ->
-                assertThat(source.fetch(List.of(QUERY)).answer(QUERY))
-                    .as(Files.readString(log))
-                    .isInstanceOf(Answer.Samples.class));
+        .untilAsserted(() ->
+            assertThat(source.fetch(List.of(QUERY)).answer(QUERY))
+                .as(Files.readString(log))
+                .isInstanceOf(Answer.Samples.class));
   }
 
   static Access.Builder credentials() {

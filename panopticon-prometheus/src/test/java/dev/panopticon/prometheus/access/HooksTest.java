@@ -45,11 +45,10 @@ class HooksTest {
         Access.builder()
             .parameter("namespace", "a b")
             .parameter("namespace", "c")
-            .signer(
-                (request, body) -> {
-                  seen.set(request.method() + request.uri() + new String(body, UTF_8));
-                  return Map.of("Host", List.of("other"), "Authorization", List.of("Sig hunter2"));
-                })
+            .signer((request, body) -> {
+              seen.set(request.method() + request.uri() + new String(body, UTF_8));
+              return Map.of("Host", List.of("other"), "Authorization", List.of("Sig hunter2"));
+            })
             .build();
     try (FakeServer server = echoing()) {
       Answer answer = ask(server, access, "m".repeat(length));
@@ -71,10 +70,9 @@ class HooksTest {
             Access.builder().bearer(Secret.from(() -> null)), "its supplier returned nothing"),
         Arguments.of(
             Access.builder()
-                .signer(
-                    (request, body) -> {
-                      throw new IOException("hunter2");
-                    }),
+                .signer((request, body) -> {
+                  throw new IOException("hunter2");
+                }),
             "the signer threw java.io.IOException"),
         Arguments.of(
             Access.builder().signer((request, body) -> Map.of("hunter2 ", List.of("a"))),
@@ -97,15 +95,14 @@ class HooksTest {
   }
 
   private static FakeServer echoing() throws IOException {
-    return FakeServer.replying(
-        request ->
-            reply(
-                "403 No",
-                "text/plain",
-                request.headers().stream()
-                    .filter(line -> line.startsWith("Authorization"))
-                    .findFirst()
-                    .orElse("")));
+    return FakeServer.replying(request ->
+        reply(
+            "403 No",
+            "text/plain",
+            request.headers().stream()
+                .filter(line -> line.startsWith("Authorization"))
+                .findFirst()
+                .orElse("")));
   }
 
   private static Answer ask(FakeServer server, Access access, String text) {

@@ -21,11 +21,10 @@ import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -183,8 +182,8 @@ class ReplacedClientsTest {
   private static String vector(String request) {
     String time = request.replaceFirst(".*[?&]time=([0-9.]+).*", "$1");
     return """
-        {"status":"success","data":{"resultType":"vector","result":[{"metric":{},"value":[%s,"1"]}]}}
-        """
+    {"status":"success","data":{"resultType":"vector","result":[{"metric":{},"value":[%s,"1"]}]}}
+    """
         .formatted(time);
   }
 }

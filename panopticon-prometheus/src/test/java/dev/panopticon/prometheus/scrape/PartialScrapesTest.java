@@ -162,11 +162,10 @@ class PartialScrapesTest {
         before.samples().stream()
             .map(Sample::labels)
             .filter(labels -> after.samples().stream().noneMatch(s -> s.labels().equals(labels)))
-            .forEach(
-                lost ->
-                    assertThat(after.missing())
-                        .as("%s of %s", lost, query)
-                        .anyMatch(known -> isPartOf(known, lost)));
+            .forEach(lost ->
+                assertThat(after.missing())
+                    .as("%s of %s", lost, query)
+                    .anyMatch(known -> isPartOf(known, lost)));
       }
     }
   }

@@ -92,11 +92,10 @@ class ScrapeClientFileTest {
     List<String> remarks = new ArrayList<>();
     List<String> targets =
         client.scrapeConfigs().stream()
-            .flatMap(
-                config ->
-                    ScrapeJob.of(config, remarks)
-                        .targets(problem -> remarks.add(problem.text()))
-                        .stream())
+            .flatMap(config ->
+                ScrapeJob.of(config, remarks)
+                    .targets(problem -> remarks.add(problem.text()))
+                    .stream())
             .map(target -> target.address() + " " + target.series("up"))
             .toList();
 

@@ -188,11 +188,10 @@ class ScrapeSourceTest {
   void parameters_ofJobAndTarget_areAskedAndNotShown() throws Exception {
     List<String> asked = new CopyOnWriteArrayList<>();
     try (FakeServer exporter =
-        FakeServer.replying(
-            request -> {
-              asked.add(request.target());
-              return FakeServer.json("no metrics");
-            })) {
+        FakeServer.replying(request -> {
+          asked.add(request.target());
+          return FakeServer.json("no metrics");
+        })) {
       ScrapeJob job =
           ScrapeJob.named("probe")
               .metricsPath("/probe")

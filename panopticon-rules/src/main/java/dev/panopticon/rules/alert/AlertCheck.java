@@ -134,10 +134,8 @@ record AlertCheck(
     List<String> links =
         texts.keySet().stream()
             .filter(key -> key.endsWith(URL) && !key.equals(RUNBOOK) && text(key).isPresent())
-            .map(
-                key ->
-                    "  %s: %s"
-                        .formatted(linkName(key), YamlValues.restOfLine(text(key).orElseThrow())))
+            .map(key ->
+                "  %s: %s".formatted(linkName(key), YamlValues.restOfLine(text(key).orElseThrow())))
             .toList();
     if (!links.isEmpty()) {
       lines.add("links:");

@@ -87,10 +87,8 @@ final class AlertRuleReader {
     String hold = duration("for", keys, mistakes);
     String keepFiring = duration("keep_firing_for", keys, mistakes);
     return keys.scalar("expr")
-        .map(
-            expression ->
-                new AlertRule(
-                    name, expression, hold, keepFiring, labels, texts("annotations", rule)));
+        .map(expression ->
+            new AlertRule(name, expression, hold, keepFiring, labels, texts("annotations", rule)));
   }
 
   /**

@@ -45,12 +45,11 @@ record AlertSeverity(String label, String word) {
   }
 
   private static void find(String label, Map<String, String> values, List<AlertSeverity> found) {
-    values.forEach(
-        (name, value) -> {
-          if (name.equalsIgnoreCase(label) && !value.isBlank()) {
-            found.add(new AlertSeverity(name, value.strip()));
-          }
-        });
+    values.forEach((name, value) -> {
+      if (name.equalsIgnoreCase(label) && !value.isBlank()) {
+        found.add(new AlertSeverity(name, value.strip()));
+      }
+    });
   }
 
   Level level() {

@@ -40,10 +40,8 @@ record ImportedComponent(String id, Optional<String> title, List<AlertCheck> che
     StringBuilder root = head(cluster, components).append("include:\n");
     components.forEach(one -> root.append("  - ").append(one.id).append(".yaml\n"));
     files.put("cluster.yaml", root.toString()); // no component has this name
-    components.forEach(
-        one ->
-            files.put(
-                one.id + ".yaml", "panopticon: 1\ncomponent: " + one.id + "\n" + one.keys("")));
+    components.forEach(one ->
+        files.put(one.id + ".yaml", "panopticon: 1\ncomponent: " + one.id + "\n" + one.keys("")));
     return files;
   }
 

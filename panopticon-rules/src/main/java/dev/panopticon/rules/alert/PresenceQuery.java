@@ -79,12 +79,11 @@ record PresenceQuery(QueryText query) {
   /** Returns whether samples are left out of a query, because they do not meet a condition. */
   static boolean isFiltered(PromqlExpression part) {
     return part.all().stream()
-        .anyMatch(
-            one ->
-                QueryText.isFilter(one)
-                    || (one instanceof Binary binary
-                        && QueryText.isOfSets(binary)
-                        && !binary.operator().equals("or")));
+        .anyMatch(one ->
+            QueryText.isFilter(one)
+                || (one instanceof Binary binary
+                    && QueryText.isOfSets(binary)
+                    && !binary.operator().equals("or")));
   }
 
   /** Returns whether a query may have samples that are no numbers, as 0/0 is. */

@@ -31,12 +31,11 @@ final class EvenQuorums {
     // A workload that had to be written out is not in the earlier form.
     if (draft.parts().stream()
         .filter(part -> !draft.follows(part))
-        .noneMatch(
-            part ->
-                loaded
-                    .component(part.id())
-                    .map(one -> one.checks().stream().anyMatch(EvenQuorums::mayBeOne))
-                    .orElse(true))) {
+        .noneMatch(part ->
+            loaded
+                .component(part.id())
+                .map(one -> one.checks().stream().anyMatch(EvenQuorums::mayBeOne))
+                .orElse(true))) {
       return draft;
     }
     Map<String, List<Problem>> warnings =

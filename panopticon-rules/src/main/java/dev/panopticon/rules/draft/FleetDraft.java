@@ -141,12 +141,11 @@ public final class FleetDraft {
         Cluster loaded =
             Discoveries.loader(new Problems())
                 .loadText("cluster.yaml", first.text(), Map.of())
-                .orElseThrow(
-                    () ->
-                        new RefusalException(
-                            "its rules would not load",
-                            true,
-                            "To see why, add --where %s=%s".formatted(label, value)))
+                .orElseThrow(() ->
+                    new RefusalException(
+                        "its rules would not load",
+                        true,
+                        "To see why, add --where %s=%s".formatted(label, value)))
                 .cluster();
         drafts.put(value, first.fittedTo(loaded, source.fetch(loaded.plan())));
       } catch (RefusalException refusal) {
@@ -180,11 +179,10 @@ public final class FleetDraft {
    */
   public List<String> comparedWith(Path clusterFile) {
     FleetFile file = load(clusterFile).orElseThrow();
-    return byCluster(
-        (value, draft) ->
-            file.cluster(value, new Problems())
-                .map(rules -> draft.comparison(rules).lines())
-                .orElse(List.of("its rules do not load")));
+    return byCluster((value, draft) ->
+        file.cluster(value, new Problems())
+            .map(rules -> draft.comparison(rules).lines())
+            .orElse(List.of("its rules do not load")));
   }
 
   /**
@@ -224,18 +222,16 @@ public final class FleetDraft {
 
   private List<String> byCluster(BiFunction<String, ClusterDraft, List<String>> describe) {
     Map<List<String>, List<String>> alike = new LinkedHashMap<>();
-    drafts.forEach(
-        (value, draft) ->
-            alike
-                .computeIfAbsent(describe.apply(value, draft), first -> new ArrayList<>())
-                .add(FleetFile.idOf(value)));
+    drafts.forEach((value, draft) ->
+        alike
+            .computeIfAbsent(describe.apply(value, draft), first -> new ArrayList<>())
+            .add(FleetFile.idOf(value)));
     alike.remove(List.<String>of());
     List<String> all = new ArrayList<>(remarks);
-    alike.forEach(
-        (lines, ids) -> {
-          all.add(String.join(", ", ids) + ":");
-          lines.forEach(line -> all.add("  " + line));
-        });
+    alike.forEach((lines, ids) -> {
+      all.add(String.join(", ", ids) + ":");
+      lines.forEach(line -> all.add("  " + line));
+    });
     return all;
   }
 }

@@ -85,15 +85,14 @@ public record RulePack(
   private static RulePack of(Pack.About pack) {
     List<Parameter> parameters =
         pack.parameters().stream()
-            .map(
-                one ->
-                    new Parameter(
-                        one.name(),
-                        one.type(),
-                        one.description(),
-                        one.hasDefault(),
-                        one.byDefault(),
-                        one.foundBy()))
+            .map(one ->
+                new Parameter(
+                    one.name(),
+                    one.type(),
+                    one.description(),
+                    one.hasDefault(),
+                    one.byDefault(),
+                    one.foundBy()))
             .toList();
     return new RulePack(
         pack.file(),

@@ -93,13 +93,12 @@ final class CheckSettings {
     String released =
         "an earlier release of %s, because of an override".formatted(borrowed.source().name());
     return settings.stream()
-        .map(
-            one ->
-                new Setting(
-                    one.key(),
-                    one.value(),
-                    one.origin().equals(Origins.line(borrowed)) ? released : one.origin(),
-                    withReleased(one.parts(), borrowed)))
+        .map(one ->
+            new Setting(
+                one.key(),
+                one.value(),
+                one.origin().equals(Origins.line(borrowed)) ? released : one.origin(),
+                withReleased(one.parts(), borrowed)))
         .toList();
   }
 
@@ -185,16 +184,15 @@ final class CheckSettings {
     }
     List<String> names = check.voters().names();
     map.get("voters")
-        .ifPresent(
-            node ->
-                keys.add(
-                    "voters",
-                    node instanceof Mapping
-                        ? "at least " + expected
-                        : names.isEmpty()
-                            ? SettingText.computed(SettingText.of((double) expected), node)
-                            : "%d: %s".formatted(expected, String.join(", ", names)),
-                    node));
+        .ifPresent(node ->
+            keys.add(
+                "voters",
+                node instanceof Mapping
+                    ? "at least " + expected
+                    : names.isEmpty()
+                        ? SettingText.computed(SettingText.of((double) expected), node)
+                        : "%d: %s".formatted(expected, String.join(", ", names)),
+                node));
   }
 
   private void by(String hostLabel) {
@@ -208,12 +206,11 @@ final class CheckSettings {
   /** A parameter may stand for a duration. */
   private void time(String key) {
     map.get(key)
-        .ifPresent(
-            node -> {
-              Object parameter = parameters().get(SettingText.of(node));
-              String value = parameter == null ? SettingText.of(node) : SettingText.of(parameter);
-              keys.add(key, SettingText.computed(value, node), node);
-            });
+        .ifPresent(node -> {
+          Object parameter = parameters().get(SettingText.of(node));
+          String value = parameter == null ? SettingText.of(node) : SettingText.of(parameter);
+          keys.add(key, SettingText.computed(value, node), node);
+        });
     Duration builtIn =
         switch (key) {
           case "for" -> check.holdTimes().worse();

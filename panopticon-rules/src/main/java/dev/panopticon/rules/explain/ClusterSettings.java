@@ -47,13 +47,12 @@ final class ClusterSettings {
             "labels", SettingText.map(loaded.cluster().labels()));
     for (String key : DESCRIPTIVE_KEYS) {
       Optional<Node> value = root.get(key);
-      value.ifPresent(
-          node ->
-              settings.add(
-                  Setting.of(
-                      key,
-                      SettingText.line(texts.getOrDefault(key, SettingText.of(node))),
-                      Origins.line(node.place()))));
+      value.ifPresent(node ->
+          settings.add(
+              Setting.of(
+                  key,
+                  SettingText.line(texts.getOrDefault(key, SettingText.of(node))),
+                  Origins.line(node.place()))));
       if (key.equals("host-label") && value.isEmpty()) {
         settings.add(Setting.of(key, loaded.cluster().hostLabel(), Origins.BUILT_IN));
       }
@@ -63,11 +62,10 @@ final class ClusterSettings {
           .ifPresent(node -> settings.add(Setting.of(key, text(node), Origins.line(node.place()))));
     }
     root.map(EffectiveRules.PARAMETERS)
-        .ifPresent(
-            declared ->
-                settings.add(
-                    new ParameterSettings(origins, loaded.parameters(), Map.of())
-                        .of(declared, declared)));
+        .ifPresent(declared ->
+            settings.add(
+                new ParameterSettings(origins, loaded.parameters(), Map.of())
+                    .of(declared, declared)));
     settings.add(Setting.group(EffectiveRules.COMPONENTS, components()));
     return settings;
   }

@@ -65,10 +65,9 @@ final class ComponentSettings {
     map.map("reasons").ifPresent(reasons -> settings.add(reasons(reasons)));
     labels().ifPresent(settings::add);
     map.map(EffectiveRules.PARAMETERS)
-        .map(
-            declared ->
-                new ParameterSettings(origins, loaded.parameters(), loaded.source().with())
-                    .of(declared, written.section(EffectiveRules.PARAMETERS)))
+        .map(declared ->
+            new ParameterSettings(origins, loaded.parameters(), loaded.source().with())
+                .of(declared, written.section(EffectiveRules.PARAMETERS)))
         .ifPresent(settings::add);
     Setting edges = dependencies(map.section(DEPENDS_ON));
     if (map.has(DEPENDS_ON) || !edges.parts().isEmpty()) {
@@ -106,18 +105,16 @@ final class ComponentSettings {
     Map<String, String> all = new TreeMap<>(cluster.cluster().labels());
     all.putAll(loaded.component().labels());
     List<Setting> labels = new ArrayList<>();
-    all.forEach(
-        (name, value) -> {
-          Mapping owner = loaded.component().labels().containsKey(name) ? map : cluster.root();
-          String origin =
-              owner
-                  .map("labels")
-                  .flatMap(own -> own.get(name))
-                  .map(node -> origins.of(node.place(), Optional.empty()))
-                  .orElse(FOUND);
-          labels.add(
-              Setting.of(name, value.isEmpty() ? "removed" : SettingText.line(value), origin));
-        });
+    all.forEach((name, value) -> {
+      Mapping owner = loaded.component().labels().containsKey(name) ? map : cluster.root();
+      String origin =
+          owner
+              .map("labels")
+              .flatMap(own -> own.get(name))
+              .map(node -> origins.of(node.place(), Optional.empty()))
+              .orElse(FOUND);
+      labels.add(Setting.of(name, value.isEmpty() ? "removed" : SettingText.line(value), origin));
+    });
     return Optional.of(Setting.group("labels", labels)).filter(group -> !labels.isEmpty());
   }
 
@@ -161,17 +158,15 @@ final class ComponentSettings {
                   target,
                   impact.word() + " (" + effect(impact) + ")",
                   bound
-                      .map(
-                          id ->
-                              "%s, role %s bound at %s"
-                                  .formatted(origin, name, Origins.line(id.place())))
+                      .map(id ->
+                          "%s, role %s bound at %s"
+                              .formatted(origin, name, Origins.line(id.place())))
                       .orElse(origin)));
     }
-    impacts.forEach(
-        (target, impact) ->
-            edges.add(
-                Setting.of(
-                    target, impact.word() + " (" + effect(impact) + ")", implied(target, impact))));
+    impacts.forEach((target, impact) ->
+        edges.add(
+            Setting.of(
+                target, impact.word() + " (" + effect(impact) + ")", implied(target, impact))));
     KeySettings removed = new KeySettings(needs, before, origins);
     origins
         .override(id())
@@ -205,14 +200,13 @@ final class ComponentSettings {
       return "not counted";
     }
     List<String> effects = new ArrayList<>();
-    changed.forEach(
-        (to, from) -> {
-          List<String> others = from.stream().filter(word -> !word.equals(to.word())).toList();
-          if (!others.isEmpty()) {
-            String verb = Text.plural(others.size(), "becomes", "become");
-            effects.add(0, "%s %s %s".formatted(String.join(" and ", others), verb, to.word()));
-          }
-        });
+    changed.forEach((to, from) -> {
+      List<String> others = from.stream().filter(word -> !word.equals(to.word())).toList();
+      if (!others.isEmpty()) {
+        String verb = Text.plural(others.size(), "becomes", "become");
+        effects.add(0, "%s %s %s".formatted(String.join(" and ", others), verb, to.word()));
+      }
+    });
     return effects.isEmpty() ? "passed on unchanged" : String.join(", ", effects);
   }
 

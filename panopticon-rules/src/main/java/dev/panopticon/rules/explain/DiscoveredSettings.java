@@ -73,13 +73,12 @@ final class DiscoveredSettings {
     Set<String> written =
         rules.components().stream().map(one -> one.component().id()).collect(Collectors.toSet());
     Map<String, ExactBands> all = new HashMap<>(bands);
-    bands.forEach(
-        (path, band) -> {
-          String[] ids = path.split("/", 2);
-          members.getOrDefault(ids[0], List.of()).stream()
-              .filter(member -> !written.contains(member))
-              .forEach(member -> all.put(member + "/" + ids[1], band));
-        });
+    bands.forEach((path, band) -> {
+      String[] ids = path.split("/", 2);
+      members.getOrDefault(ids[0], List.of()).stream()
+          .filter(member -> !written.contains(member))
+          .forEach(member -> all.put(member + "/" + ids[1], band));
+    });
     return all;
   }
 }

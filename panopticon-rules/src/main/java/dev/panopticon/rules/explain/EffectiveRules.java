@@ -51,10 +51,8 @@ public record EffectiveRules(String cluster, List<Setting> settings) {
     Map<String, ExactBands> bands = Lint.bands(clusterFile, parameters, new Problems());
     return Discoveries.loader(problems)
         .load(clusterFile, parameters)
-        .map(
-            loaded ->
-                new EffectiveRules(
-                    loaded.cluster().id(), new ClusterSettings(loaded, bands).all()));
+        .map(loaded ->
+            new EffectiveRules(loaded.cluster().id(), new ClusterSettings(loaded, bands).all()));
   }
 
   /**

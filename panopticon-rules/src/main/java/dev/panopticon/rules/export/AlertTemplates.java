@@ -43,9 +43,8 @@ record AlertTemplates(Ruler ruler, Component component, RecordingRules recorded)
       recorded
           .badVoters(component, check)
           .map(voters -> literal(PromqlPrinter.oneLine(voters)))
-          .ifPresent(
-              text ->
-                  queries.add("eq $check \"%s\" }}{{ $bad = %s }}".formatted(check.id(), text)));
+          .ifPresent(text ->
+              queries.add("eq $check \"%s\" }}{{ $bad = %s }}".formatted(check.id(), text)));
     }
     if (queries.length() == 0) {
       return "";
@@ -90,10 +89,9 @@ record AlertTemplates(Ruler ruler, Component component, RecordingRules recorded)
         "{{ $worst := \"\" }}{{ range %s }}{{ $worst = printf \"%%s <%%s>\" $worst (label \"check\" .) }}{{ end }}"
             .formatted(query("%1$s > 0 >= scalar(max(%1$s))".formatted(ratings())));
     return checks.stream()
-        .map(
-            check ->
-                "match \"<%s>\" $worst }}%s"
-                    .formatted(check.id(), Quoted.template(check.about().runbook())))
+        .map(check ->
+            "match \"<%s>\" $worst }}%s"
+                .formatted(check.id(), Quoted.template(check.about().runbook())))
         .collect(
             Collectors.joining(
                 "{{ else if ",
@@ -108,11 +106,10 @@ record AlertTemplates(Ruler ruler, Component component, RecordingRules recorded)
             .map(link -> link.getKey() + ": " + link.getValue())
             .collect(Collectors.joining("\n"));
     return Stream.of(text.split("\\{from}", -1))
-        .map(
-            part ->
-                Stream.of(part.split("\\{to}", -1))
-                    .map(Quoted::template)
-                    .collect(Collectors.joining(milliseconds("time()"))))
+        .map(part ->
+            Stream.of(part.split("\\{to}", -1))
+                .map(Quoted::template)
+                .collect(Collectors.joining(milliseconds("time()"))))
         .collect(Collectors.joining(milliseconds("time() - 3600")));
   }
 

@@ -36,16 +36,16 @@ final class AlertmanagerConfig {
    */
   static String route(Duration interval, Duration fresh) {
     return """
-        # Written by 'panopticon export'. Merge it into the configuration of your Alertmanager.
-        # Put this route after your own: it groups the alerts that go to the default receiver.
-        # Copy its group_by and group_wait to those of your routes that get these alerts.
-        route:
-          routes:
-            - matchers: ['alertname="%s"']
-              group_by: [cluster]
-              group_wait: %s
-              continue: true
-        """
+    # Written by 'panopticon export'. Merge it into the configuration of your Alertmanager.
+    # Put this route after your own: it groups the alerts that go to the default receiver.
+    # Copy its group_by and group_wait to those of your routes that get these alerts.
+    route:
+      routes:
+        - matchers: ['alertname="%s"']
+          group_by: [cluster]
+          group_wait: %s
+          continue: true
+    """
         .formatted(
             AlertingRules.ALERT_NAME, Durations.printSeconds(interval.multipliedBy(3).plus(fresh)));
   }
@@ -77,17 +77,15 @@ final class AlertmanagerConfig {
       }
     }
     StringBuilder text = new StringBuilder(clusters.isEmpty() ? "" : "inhibit_rules:\n");
-    clusters.forEach(
-        (inhibition, names) ->
-            text.append(
-                """
-                  - source_matchers: %s
-                    target_matchers: %s
-                    equal: [cluster]
-                """
-                    .formatted(
-                        matchers(names, inhibition.source()),
-                        matchers(names, inhibition.target()))));
+    clusters.forEach((inhibition, names) ->
+        text.append(
+            """
+              - source_matchers: %s
+                target_matchers: %s
+                equal: [cluster]
+            """
+                .formatted(
+                    matchers(names, inhibition.source()), matchers(names, inhibition.target()))));
     return text.toString();
   }
 

@@ -43,10 +43,9 @@ final class AnsweredChecks {
     for (Component component : components) {
       List<String> capped =
           component.checks().stream()
-              .filter(
-                  check ->
-                      HoldTimeRules.areNeeded(check)
-                          && HoldTimeRules.unanswered(check) == Rating.WARNING)
+              .filter(check ->
+                  HoldTimeRules.areNeeded(check)
+                      && HoldTimeRules.unanswered(check) == Rating.WARNING)
               .map(Check::id)
               .toList();
       if (!capped.isEmpty()) {

@@ -43,10 +43,8 @@ record CheckBatch(Ruler ruler, Series scope, List<ExportedCheck> checks) {
     Series all = ruler.series(metric);
     return new CheckSeries(
         byComponent(some).entrySet().stream()
-            .map(
-                of ->
-                    all.with(COMPONENT, of.getKey())
-                        .with(CHECK, ids(of.getValue(), ExportedCheck::id)))
+            .map(of ->
+                all.with(COMPONENT, of.getKey()).with(CHECK, ids(of.getValue(), ExportedCheck::id)))
             .toList());
   }
 
@@ -96,12 +94,11 @@ record CheckBatch(Ruler ruler, Series scope, List<ExportedCheck> checks) {
   static Promql constants(List<ExportedCheck> some, Function<ExportedCheck, Promql> value) {
     List<Promql> all = new ArrayList<>();
     byComponent(some)
-        .forEach(
-            (component, alike) -> {
-              List<Promql> each =
-                  alike.stream().map(one -> value.apply(one).withLabel(CHECK, one.id())).toList();
-              all.add(Promql.union(each).withLabel(COMPONENT, component));
-            });
+        .forEach((component, alike) -> {
+          List<Promql> each =
+              alike.stream().map(one -> value.apply(one).withLabel(CHECK, one.id())).toList();
+          all.add(Promql.union(each).withLabel(COMPONENT, component));
+        });
     return Promql.union(all);
   }
 

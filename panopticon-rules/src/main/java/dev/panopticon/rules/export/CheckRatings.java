@@ -85,12 +85,11 @@ record CheckRatings(CheckBatch batch, List<ExportedCheck> checks, Set<String> ki
     }
     // Translate each condition again, now with a selector for only the checks that share it.
     List<Promql> conditions = new ArrayList<>();
-    checksByCondition.forEach(
-        (condition, group) -> {
-          CombinationTranslator translator = translator(group.get(0));
-          int index = translator.conditions(rating, ofAll).indexOf(condition);
-          conditions.add(translator.conditions(rating, counts(group)).get(index));
-        });
+    checksByCondition.forEach((condition, group) -> {
+      CombinationTranslator translator = translator(group.get(0));
+      int index = translator.conditions(rating, ofAll).indexOf(condition);
+      conditions.add(translator.conditions(rating, counts(group)).get(index));
+    });
     return conditions;
   }
 

@@ -95,11 +95,8 @@ record CheckSources(Promql count, List<Promql> targets, List<Promql> untargeted,
       // A target that is down also takes the list of voters away, so it must outweigh them all.
       return unmeasuredVoters(check)
           .map(Finder::remaining)
-          .map(
-              voters ->
-                  reporting
-                      .map(sum -> sum.times(MAX_MISSING + 1).apply("+", voters))
-                      .orElse(voters))
+          .map(voters ->
+              reporting.map(sum -> sum.times(MAX_MISSING + 1).apply("+", voters)).orElse(voters))
           .or(() -> reporting)
           .map(sum -> new CheckSources(sum, targets, untargeted, range(check)));
     }
@@ -113,11 +110,10 @@ record CheckSources(Promql count, List<Promql> targets, List<Promql> untargeted,
     private static Duration range(Check check) {
       return check.queries().stream()
           .map(query -> QueryFacts.of(query.text()))
-          .flatMap(
-              facts ->
-                  facts.longest().compareTo(MAX_REFILL) <= 0
-                      ? Stream.of(facts.longest())
-                      : facts.ranges().stream())
+          .flatMap(facts ->
+              facts.longest().compareTo(MAX_REFILL) <= 0
+                  ? Stream.of(facts.longest())
+                  : facts.ranges().stream())
           .max(Comparator.naturalOrder())
           .orElse(Duration.ZERO);
     }
@@ -131,13 +127,12 @@ record CheckSources(Promql count, List<Promql> targets, List<Promql> untargeted,
             read.stream().anyMatch(Finder::isStateMetric) ? stateMetricsJobs : jobs(ups.stream());
       }
       return jobs.stream()
-          .map(
-              job ->
-                  ups.stream()
-                      .filter(up -> up.job().equals(Optional.of(job)))
-                      .findFirst()
-                      .map(up -> ruler.scraped(up.text(), ""))
-                      .orElseGet(() -> ruler.scraped(UP, job)))
+          .map(job ->
+              ups.stream()
+                  .filter(up -> up.job().equals(Optional.of(job)))
+                  .findFirst()
+                  .map(up -> ruler.scraped(up.text(), ""))
+                  .orElseGet(() -> ruler.scraped(UP, job)))
           .toList();
     }
 

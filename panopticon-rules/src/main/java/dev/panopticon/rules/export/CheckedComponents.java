@@ -31,10 +31,8 @@ record CheckedComponents(Ruler ruler, Series scope, List<Component> components) 
       own = NumberSeries.ofThisInstant(ratings).or(on(), old).by("max", BY);
     } else {
       own =
-          each(
-              one ->
-                  ruler.worst(
-                      ratings, Series.CHECK, one.checks().stream().map(Check::id).toList()));
+          each(one ->
+              ruler.worst(ratings, Series.CHECK, one.checks().stream().map(Check::id).toList()));
     }
     return ruler
         .rule(scope.named(Series.OWN_RATING), own)

@@ -45,12 +45,10 @@ record ClusterRules(Ruler ruler, Cluster cluster) {
       }
     }
     List<Promql> ratings = new ArrayList<>();
-    byCap.forEach(
-        (cap, ids) ->
-            ratings.add(
-                RatingValue.atMost(
-                    cap,
-                    ruler.worst(ruler.series(Series.COMPONENT_RATING), Series.COMPONENT, ids))));
+    byCap.forEach((cap, ids) ->
+        ratings.add(
+            RatingValue.atMost(
+                cap, ruler.worst(ruler.series(Series.COMPONENT_RATING), Series.COMPONENT, ids))));
     ratings.add(RatingValue.of(Rating.UNKNOWN).unless(on(), usableVotes()));
     return RatingValue.worst(ratings);
   }

@@ -54,13 +54,12 @@ final class ComponentChecks {
   /** Returns all checks, including those that are left out. */
   List<ExportedCheck> checks(CheckSources.Finder sources) {
     return component.checks().stream()
-        .map(
-            check -> {
-              Optional<VotesRule> votes =
-                  Optional.ofNullable(translated.get(check.id())).map(CheckRules::votes);
-              return new ExportedCheck(
-                  component, check, votes, votes.flatMap(any -> sources.of(component, check)));
-            })
+        .map(check -> {
+          Optional<VotesRule> votes =
+              Optional.ofNullable(translated.get(check.id())).map(CheckRules::votes);
+          return new ExportedCheck(
+              component, check, votes, votes.flatMap(any -> sources.of(component, check)));
+        })
         .toList();
   }
 

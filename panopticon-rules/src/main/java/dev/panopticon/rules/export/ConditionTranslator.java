@@ -29,11 +29,10 @@ record ConditionTranslator(NumberTranslator numbers, boolean isForUsableRows) {
   static List<Test> requirements(Bands bands) {
     return bands
         .valid()
-        .map(
-            valid ->
-                valid.test() instanceof Chain chain && chain.goOn() == Truth.HOLDS
-                    ? chain.parts()
-                    : List.of(valid.test()))
+        .map(valid ->
+            valid.test() instanceof Chain chain && chain.goOn() == Truth.HOLDS
+                ? chain.parts()
+                : List.of(valid.test()))
         .orElse(List.of());
   }
 
@@ -58,12 +57,11 @@ record ConditionTranslator(NumberTranslator numbers, boolean isForUsableRows) {
    */
   Optional<Comparison> comparison(Test test) {
     return asWritten(test)
-        .map(
-            both ->
-                NumberTranslator.isScalar(both.left())
-                        || (numbers.isOfRows(both.right()) && !numbers.isOfRows(both.left()))
-                    ? mirrored(both)
-                    : both);
+        .map(both ->
+            NumberTranslator.isScalar(both.left())
+                    || (numbers.isOfRows(both.right()) && !numbers.isOfRows(both.left()))
+                ? mirrored(both)
+                : both);
   }
 
   private static Comparison mirrored(Comparison both) {

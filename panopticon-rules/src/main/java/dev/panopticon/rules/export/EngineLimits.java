@@ -35,18 +35,17 @@ final class EngineLimits {
               "the rules are split into files of at most %,d bytes; load all of them: %s",
               options.maxFileBytes(), String.join(", ", files.keySet())));
     }
-    files.forEach(
-        (name, text) -> {
-          int bytes = RuleGroups.bytes(text);
-          if (bytes > options.maxFileBytes()) {
-            warnings.add(
-                format(
-                    "%s has %,d bytes and cannot be split to %,d, because the rules of one check or alert are too long; divide the check or component",
-                    name, bytes, options.maxFileBytes()));
-          } else if (bytes > OPERATOR_BYTES) {
-            warnings.add(tooLargeForOthers(name, bytes));
-          }
-        });
+    files.forEach((name, text) -> {
+      int bytes = RuleGroups.bytes(text);
+      if (bytes > options.maxFileBytes()) {
+        warnings.add(
+            format(
+                "%s has %,d bytes and cannot be split to %,d, because the rules of one check or alert are too long; divide the check or component",
+                name, bytes, options.maxFileBytes()));
+      } else if (bytes > OPERATOR_BYTES) {
+        warnings.add(tooLargeForOthers(name, bytes));
+      }
+    });
     return warnings;
   }
 

@@ -62,12 +62,11 @@ record HeldRatings(CheckBatch batch, List<ExportedCheck> checks) {
   private Promql awaitingData(List<ExportedCheck> starting) {
     List<Promql> exempt = new ArrayList<>();
     grouped(starting, one -> window(holdFor(one.check())))
-        .forEach(
-            (hold, same) ->
-                exempt.add(
-                    batch
-                        .select(Series.MEASURED_RATING, same, starting)
-                        .each(series -> series.offset(hold))));
+        .forEach((hold, same) ->
+            exempt.add(
+                batch
+                    .select(Series.MEASURED_RATING, same, starting)
+                    .each(series -> series.offset(hold))));
     exempt.add(
         batch.all(Series.CHECK_RATING).select().apply("==", RatingValue.code(Rating.CRITICAL)));
     grouped(starting, one -> toleratedCriticalVotes(one.check()))
@@ -99,12 +98,11 @@ record HeldRatings(CheckBatch batch, List<ExportedCheck> checks) {
   Promql lastAnswers() {
     List<Promql> answers = new ArrayList<>();
     grouped(having(HoldTimeRules::grace), one -> HoldTimeRules.grace(one.check()))
-        .forEach(
-            (grace, same) ->
-                answers.add(
-                    batch
-                        .selectOnly(Series.ANSWERED_RATING, same)
-                        .each(series -> call("last_over_time", series.range(grace)))));
+        .forEach((grace, same) ->
+            answers.add(
+                batch
+                    .selectOnly(Series.ANSWERED_RATING, same)
+                    .each(series -> call("last_over_time", series.range(grace)))));
     return Promql.union(answers).by("max", ID);
   }
 
@@ -140,16 +138,14 @@ record HeldRatings(CheckBatch batch, List<ExportedCheck> checks) {
       String function, List<ExportedCheck> some, Function<Check, Duration> time) {
     List<Promql> ratings = new ArrayList<>();
     grouped(some, one -> window(time.apply(one.check())))
-        .forEach(
-            (hold, same) ->
-                ratings.add(
-                    batch
-                        .select(Series.MEASURED_RATING, same, checks)
-                        .each(
-                            series ->
-                                hold.isZero()
-                                    ? series.select()
-                                    : call(function, series.range(hold.plusMillis(1))))));
+        .forEach((hold, same) ->
+            ratings.add(
+                batch
+                    .select(Series.MEASURED_RATING, same, checks)
+                    .each(series ->
+                        hold.isZero()
+                            ? series.select()
+                            : call(function, series.range(hold.plusMillis(1))))));
     if (batch.ruler().options().hasLateResults()) {
       // A short range may be empty if results arrive late.
       ratings.add(batch.select(Series.MEASURED_RATING, some, checks).select());

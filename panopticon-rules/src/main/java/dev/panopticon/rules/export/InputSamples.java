@@ -38,9 +38,8 @@ record InputSamples(
   static InputSamples of(Input input, CheckLabels labels, List<String> key, Ruler ruler) {
     List<UserQuery> queries =
         input.alternatives().stream()
-            .map(
-                query ->
-                    UserQuery.of(ruler.withNativeHistograms(query.text()), ruler.options().match()))
+            .map(query ->
+                UserQuery.of(ruler.withNativeHistograms(query.text()), ruler.options().match()))
             .toList();
     if (input.maxAge().isPresent() && queries.stream().anyMatch(labels::needsMetric)) {
       throw new NotExportableException(

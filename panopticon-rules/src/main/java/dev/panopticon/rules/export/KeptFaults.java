@@ -77,13 +77,10 @@ record KeptFaults(CheckBatch batch, List<ExportedCheck> checks) {
         parts.values().stream().mapToInt(part -> PromqlPrinter.oneLine(part).length()).sum();
     if (length > MAX_SHARED_CHARACTERS) {
       return parts.entrySet().stream()
-          .map(
-              one ->
-                  batch
-                      .ruler()
-                      .rule(
-                          batch.ruler().series(metric).with(COMPONENT, one.getKey()),
-                          one.getValue()))
+          .map(one ->
+              batch
+                  .ruler()
+                  .rule(batch.ruler().series(metric).with(COMPONENT, one.getKey()), one.getValue()))
           .toList();
     }
     return parts.entrySet().stream()
@@ -142,18 +139,15 @@ record KeptFaults(CheckBatch batch, List<ExportedCheck> checks) {
     List<Promql> before = new ArrayList<>();
     List<Promql> now = new ArrayList<>();
     ExportedCheck.grouped(checks, one -> one.sources().orElseThrow().range())
-        .forEach(
-            (range, same) -> {
-              CheckSeries sources = batch.select(Series.SOURCES, same, checks);
-              Duration fading = range.plus(MARGIN).plus(step());
-              before.add(
-                  overTime("max_over_time", sources, fading)
-                      .unless(on(COMPONENT), withOtherTargets(fading)));
-              Duration refill =
-                  Collections.min(List.of(range, CheckSources.MAX_REFILL)).plus(MARGIN);
-              now.add(
-                  range.isZero() ? sources.select() : overTime("min_over_time", sources, refill));
-            });
+        .forEach((range, same) -> {
+          CheckSeries sources = batch.select(Series.SOURCES, same, checks);
+          Duration fading = range.plus(MARGIN).plus(step());
+          before.add(
+              overTime("max_over_time", sources, fading)
+                  .unless(on(COMPONENT), withOtherTargets(fading)));
+          Duration refill = Collections.min(List.of(range, CheckSources.MAX_REFILL)).plus(MARGIN);
+          now.add(range.isZero() ? sources.select() : overTime("min_over_time", sources, refill));
+        });
     Promql begun =
         union(before)
             .by("max", ID)

@@ -191,14 +191,12 @@ record NumberTranslator(Rows rows, Question question) {
     Optional<RowSet> wrong =
         question
             .fold()
-            .flatMap(
-                fold ->
-                    switch (fold) {
-                      case MIN, MAX -> Optional.of(bothMerged(operands.left(), operands.right()));
-                      case SUM ->
-                          operands.sums().map(sums -> bothMerged(sums.left(), sums.right()));
-                      case COUNT -> Optional.empty();
-                    });
+            .flatMap(fold ->
+                switch (fold) {
+                  case MIN, MAX -> Optional.of(bothMerged(operands.left(), operands.right()));
+                  case SUM -> operands.sums().map(sums -> bothMerged(sums.left(), sums.right()));
+                  case COUNT -> Optional.empty();
+                });
     return wrong.map(set -> result.map(set.not()::filter)).orElse(result);
   }
 

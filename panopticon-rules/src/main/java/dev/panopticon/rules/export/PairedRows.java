@@ -53,12 +53,11 @@ record PairedRows(Check check, CheckLabels labels, Pairing pairing, NumberSeries
   private static Input withFactsAggregated(Check check, int place) {
     Input input = check.question().inputs().get(place);
     List<Query> alternatives = new ArrayList<>(input.alternatives());
-    alternatives.replaceAll(
-        query ->
-            VoterFacts.grouping(check, place, query)
-                .map(by -> UserQuery.of(query.text(), "").operand().by("max", by))
-                .map(maximum -> Query.of(PromqlPrinter.oneLine(maximum)))
-                .orElse(query));
+    alternatives.replaceAll(query ->
+        VoterFacts.grouping(check, place, query)
+            .map(by -> UserQuery.of(query.text(), "").operand().by("max", by))
+            .map(maximum -> Query.of(PromqlPrinter.oneLine(maximum)))
+            .orElse(query));
     return new Input(input.name(), alternatives, input.split(), input.maxAge());
   }
 

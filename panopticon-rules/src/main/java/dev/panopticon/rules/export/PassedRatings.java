@@ -142,12 +142,11 @@ final class PassedRatings {
     Map<String, Impact> origins = new LinkedHashMap<>();
     origins.put(component.id(), impact(rating -> rating));
     origins.putAll(impacts.getOrDefault(component.id(), Map.of()));
-    origins.forEach(
-        (id, impact) -> {
-          if (isWanted.test(id, impact)) {
-            ids.computeIfAbsent(impact, key -> new ArrayList<>()).add(id);
-          }
-        });
+    origins.forEach((id, impact) -> {
+      if (isWanted.test(id, impact)) {
+        ids.computeIfAbsent(impact, key -> new ArrayList<>()).add(id);
+      }
+    });
     return ids;
   }
 

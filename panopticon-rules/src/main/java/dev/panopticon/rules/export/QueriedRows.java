@@ -216,12 +216,10 @@ final class QueriedRows implements Rows {
         absent.isPresent()
             && check.idle().isEmpty()
             && ConditionTranslator.requirements(check.bands()).stream()
-                .anyMatch(
-                    test ->
-                        test instanceof Limit limit
-                            && limit.place() == place
-                            && ConditionTranslator.truth(limit, absent.getAsDouble())
-                                != Truth.HOLDS);
+                .anyMatch(test ->
+                    test instanceof Limit limit
+                        && limit.place() == place
+                        && ConditionTranslator.truth(limit, absent.getAsDouble()) != Truth.HOLDS);
     return isInvalid ? OptionalDouble.empty() : absent;
   }
 

@@ -146,23 +146,22 @@ final class RowVotes {
       return Optional.empty();
     }
     return comparisonOfRows(bands.healthy().test())
-        .map(
-            comparison -> {
-              RowVector left = numbers.translate(comparison.left());
-              RowSet known =
-                  valid.proved().containsAll(left.reads())
-                      ? valid
-                      : valid.and(RowSet.of(rows, left.map(Promql::withoutNan)));
-              RowSet usable = usable(known, Set.of()).and(RowSet.of(rows, left)).limitedToRows();
-              RowVector values = usable.withValuesOf(left);
-              Promql fails = failing(values, comparison);
-              return usable
-                  .without(values)
-                  .filter(
-                      warning
-                          .map(test -> first(List.of(worst(values, comparison, test), fails)))
-                          .orElseGet(() -> fails.times(otherwise)));
-            });
+        .map(comparison -> {
+          RowVector left = numbers.translate(comparison.left());
+          RowSet known =
+              valid.proved().containsAll(left.reads())
+                  ? valid
+                  : valid.and(RowSet.of(rows, left.map(Promql::withoutNan)));
+          RowSet usable = usable(known, Set.of()).and(RowSet.of(rows, left)).limitedToRows();
+          RowVector values = usable.withValuesOf(left);
+          Promql fails = failing(values, comparison);
+          return usable
+              .without(values)
+              .filter(
+                  warning
+                      .map(test -> first(List.of(worst(values, comparison, test), fails)))
+                      .orElseGet(() -> fails.times(otherwise)));
+        });
   }
 
   /** Returns the votes of the values that fail both a comparison and the warning condition. */
@@ -206,12 +205,11 @@ final class RowVotes {
             : conditions.where(warning.get(), Truth.HOLDS);
     List<Promql> forms = new ArrayList<>();
     comparisonOfRows(warning.get())
-        .ifPresent(
-            comparison -> {
-              RowVector left = numbers.translate(comparison.left());
-              Promql isWorst = failing(left.map(all -> failing.seriesOf(left)), comparison);
-              forms.add(Promql.number(1).apply("+", isWorst.times(otherwise - 1)));
-            });
+        .ifPresent(comparison -> {
+          RowVector left = numbers.translate(comparison.left());
+          Promql isWorst = failing(left.map(all -> failing.seriesOf(left)), comparison);
+          forms.add(Promql.number(1).apply("+", isWorst.times(otherwise - 1)));
+        });
     forms.add(failing.filter(first(List.of(voting(otherwise, worst), voting(1, warned)))));
     forms.add(
         first(List.of(voting(otherwise, failing.and(worst)), voting(1, failing.and(warned)))));

@@ -106,16 +106,16 @@ final class RuleGroups {
       return text + "groups:\n";
     }
     return """
-        ---
-        %sapiVersion: monitoring.coreos.com/v1
-        kind: PrometheusRule
-        metadata:
-          name: panopticon-%s-%s%s
-          labels:
-            app.kubernetes.io/name: panopticon
-        spec:
-          groups:
-        """
+    ---
+    %sapiVersion: monitoring.coreos.com/v1
+    kind: PrometheusRule
+    metadata:
+      name: panopticon-%s-%s%s
+      labels:
+        app.kubernetes.io/name: panopticon
+    spec:
+      groups:
+    """
         .formatted(text, objectName(), kind, part == 1 ? "" : "-" + part);
   }
 

@@ -31,11 +31,10 @@ final class SharedRules {
     ExportedCheck.grouped(
             batch.checks(one -> !one.isLeftOut() && one.votes().leavesUnheard()),
             one -> one.check().voters().expected())
-        .forEach(
-            (expected, alike) -> {
-              Promql heard = batch.select(Series.VOTES, alike).each(NumberSeries::ofThisInstant);
-              missing.add(number(expected).apply("-", heard.by("sum", CheckSeries.ID)));
-            });
+        .forEach((expected, alike) -> {
+          Promql heard = batch.select(Series.VOTES, alike).each(NumberSeries::ofThisInstant);
+          missing.add(number(expected).apply("-", heard.by("sum", CheckSeries.ID)));
+        });
     Ruler ruler = batch.ruler();
     return missing.stream()
         .reduce(Promql::or)

@@ -109,10 +109,9 @@ record SourceGuards(UntrustedJobs jobs, boolean isOfOneSite) {
     List<String> matchers = own.stream().map(one -> one.job().orElse("")).distinct().toList();
     return check.queries().stream()
         .flatMap(query -> StoredForms.of(query.text()).stream())
-        .filter(
-            form ->
-                form.kind() == StoredForms.Kind.RENAMED
-                    || (isVictoria && form.kind() == StoredForms.Kind.RANGES))
+        .filter(form ->
+            form.kind() == StoredForms.Kind.RENAMED
+                || (isVictoria && form.kind() == StoredForms.Kind.RANGES))
         .distinct()
         .flatMap(form -> matchers.stream().map(job -> ruler().scraped(form.selector(), job)))
         .toList();

@@ -29,13 +29,12 @@ final class IncidentJson {
     incident.assignee().ifPresent(person -> write(json, person));
     incident
         .coverage()
-        .ifPresent(
-            coverage -> {
-              json.writeObjectPropertyStart("coverage");
-              write(json, coverage.person());
-              json.writeStringProperty("faults", coverage.faults());
-              json.writeEndObject();
-            });
+        .ifPresent(coverage -> {
+          json.writeObjectPropertyStart("coverage");
+          write(json, coverage.person());
+          json.writeStringProperty("faults", coverage.faults());
+          json.writeEndObject();
+        });
     json.writeEndObject();
   }
 
@@ -111,11 +110,10 @@ final class IncidentJson {
     alert
         .group()
         .stormSince()
-        .ifPresent(
-            at -> {
-              json.writeStringProperty("service", alert.group().service());
-              json.writeStringProperty("stormSince", at.toString());
-            });
+        .ifPresent(at -> {
+          json.writeStringProperty("service", alert.group().service());
+          json.writeStringProperty("stormSince", at.toString());
+        });
     if (alert.reason() != Incident.Reason.NEW_FAILURE) {
       json.writeStringProperty("reason", alert.reason().name().toLowerCase(Locale.ROOT));
     }

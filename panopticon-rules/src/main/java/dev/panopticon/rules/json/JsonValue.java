@@ -117,12 +117,11 @@ final class JsonValue {
       throw isNot("an object");
     }
     List<String> keys = List.of(known);
-    fields.forEach(
-        (key, value) -> {
-          if (!keys.contains(key)) {
-            throw value.bad("is an unknown key; known keys: " + String.join(", ", keys));
-          }
-        });
+    fields.forEach((key, value) -> {
+      if (!keys.contains(key)) {
+        throw value.bad("is an unknown key; known keys: " + String.join(", ", keys));
+      }
+    });
     return this;
   }
 

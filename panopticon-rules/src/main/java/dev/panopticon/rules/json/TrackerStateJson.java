@@ -124,15 +124,14 @@ public final class TrackerStateJson {
     evidence(memory.evidence());
     memory
         .known()
-        .ifPresent(
-            known -> {
-              json.writeObjectPropertyStart("known");
-              rating("rating", known.rating());
-              evidence(known.evidence());
-              instant("at", known.at());
-              json.writeStringProperty("rule", known.rule());
-              json.writeEndObject();
-            });
+        .ifPresent(known -> {
+          json.writeObjectPropertyStart("known");
+          rating("rating", known.rating());
+          evidence(known.evidence());
+          instant("at", known.at());
+          json.writeStringProperty("rule", known.rule());
+          json.writeEndObject();
+        });
     json.writeObjectPropertyStart("standing");
     memory.standing().forEach((rating, since) -> instant(rating.word(), since));
     json.writeEndObject();
@@ -151,9 +150,8 @@ public final class TrackerStateJson {
       json.writeObjectPropertyStart("streaks");
       memory
           .streaks()
-          .forEach(
-              (rating, times) ->
-                  texts(rating.word(), times.stream().map(Instant::toString).toList()));
+          .forEach((rating, times) ->
+              texts(rating.word(), times.stream().map(Instant::toString).toList()));
       json.writeEndObject();
     }
     if (!memory.interrupted().isEmpty()) {

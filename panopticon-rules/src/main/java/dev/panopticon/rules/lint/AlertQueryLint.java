@@ -42,10 +42,9 @@ final class AlertQueryLint implements CheckLint {
                 ? "a misspelt or missing metric looks healthy"
                 : "a healthy cluster looks critical";
         advice(query.query().text())
-            .ifPresent(
-                advice ->
-                    check.report(
-                        Code.ALERT_AS_QUERY, query.place(), MESSAGE.formatted(effect, advice)));
+            .ifPresent(advice ->
+                check.report(
+                    Code.ALERT_AS_QUERY, query.place(), MESSAGE.formatted(effect, advice)));
       }
     }
   }

@@ -84,9 +84,8 @@ final class BandLint implements CheckLint {
         && check.term(HEALTHY).stream()
             .flatMap(ExpressionNode::names)
             .filter(name -> declared.has(name) && !declared.section(name).has("default"))
-            .anyMatch(
-                name ->
-                    check.parameters().get(name) instanceof Number size && size.doubleValue() == 1);
+            .anyMatch(name ->
+                check.parameters().get(name) instanceof Number size && size.doubleValue() == 1);
   }
 
   /** Conditions about several numbers, labels or functions have no exact bands. */

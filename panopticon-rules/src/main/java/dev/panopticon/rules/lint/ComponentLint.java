@@ -114,13 +114,12 @@ record ComponentLint(LintedCluster cluster) {
   /** A job that pushes has no {@code up}, so another metric must show that it runs. */
   private static boolean watchesPushes(LoadedComponent component) {
     return component.component().checks().stream()
-        .anyMatch(
-            check ->
-                (check.id().equals("up")
-                        && component.source().map().section("parameters").has("pushed_job"))
-                    || check.queries().stream()
-                        .flatMap(query -> QueryFacts.of(query.text()).metrics().stream())
-                        .anyMatch("push_time_seconds"::equals));
+        .anyMatch(check ->
+            (check.id().equals("up")
+                    && component.source().map().section("parameters").has("pushed_job"))
+                || check.queries().stream()
+                    .flatMap(query -> QueryFacts.of(query.text()).metrics().stream())
+                    .anyMatch("push_time_seconds"::equals));
   }
 
   /** A file may suppress a harmless finding, and that suppression is not stale. */
@@ -160,10 +159,9 @@ record ComponentLint(LintedCluster cluster) {
       // A request check only counts the targets, whether they are up or down.
       if (queriesOf(job, component.checks().stream()).findAny().isPresent()
           && queriesOf(job, component.checks().stream().filter(check -> !check.isRequestCheck()))
-              .noneMatch(
-                  query ->
-                      query.metric().equals("up")
-                          || QueryFacts.of(query.query().text()).startsWith("up"))) {
+              .noneMatch(query ->
+                  query.metric().equals("up")
+                      || QueryFacts.of(query.query().text()).startsWith("up"))) {
         cluster.report(
             component,
             Code.NO_JOBS,

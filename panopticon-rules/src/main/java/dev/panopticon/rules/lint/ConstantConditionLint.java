@@ -61,20 +61,18 @@ final class ConstantConditionLint implements CheckLint {
           .all()
           .filter(part -> isComparison(part) && part.names().findAny().isEmpty())
           .filter(part -> part.isConstant(check.numbers()))
-          .forEach(
-              part ->
-                  add(
-                      part,
-                      "this part does not depend on anything: it %s; remove it"
-                          .formatted(outcome(part))));
-      List<ExpressionNode> withItself =
-          whole.all().filter(part -> isWithItself(part, check)).toList();
-      withItself.forEach(
-          part ->
+          .forEach(part ->
               add(
                   part,
-                  "'%s' is compared with a value computed from itself; compare it with a number or a parameter"
-                      .formatted(numbers(part, check).iterator().next())));
+                  "this part does not depend on anything: it %s; remove it"
+                      .formatted(outcome(part))));
+      List<ExpressionNode> withItself =
+          whole.all().filter(part -> isWithItself(part, check)).toList();
+      withItself.forEach(part ->
+          add(
+              part,
+              "'%s' is compared with a value computed from itself; compare it with a number or a parameter"
+                  .formatted(numbers(part, check).iterator().next())));
       if (withItself.isEmpty()) {
         required(whole, !RATINGS.contains(key), sample);
       }

@@ -71,16 +71,15 @@ final class ExpressionLint implements CheckLint {
         .filter(part -> !part.isConstant(check.numbers()) && !isShare(part, check))
         .flatMap(part -> part.parts().stream())
         .filter(part -> part instanceof Literal literal && literal.number() == size.getValue())
-        .forEach(
-            literal ->
-                check.report(
-                    Code.LITERAL_SIZE,
-                    place(text, literal),
-                    "%s equals the number of voters, '%s'; if that is meant, %s the parameter, so that the check stays correct if the number changes"
-                        .formatted(
-                            SampleText.number(size.getValue()),
-                            size.getKey(),
-                            check.knows(size.getKey(), text) ? "write" : "declare and write")));
+        .forEach(literal ->
+            check.report(
+                Code.LITERAL_SIZE,
+                place(text, literal),
+                "%s equals the number of voters, '%s'; if that is meant, %s the parameter, so that the check stays correct if the number changes"
+                    .formatted(
+                        SampleText.number(size.getValue()),
+                        size.getKey(),
+                        check.knows(size.getKey(), text) ? "write" : "declare and write")));
   }
 
   /** A quotient counts no voters, whatever it is compared with. */
@@ -90,10 +89,9 @@ final class ExpressionLint implements CheckLint {
     return Stream.concat(Stream.of(comparison), value)
         .flatMap(ExpressionNode::all)
         .filter(part -> !part.isConstant(check.numbers()))
-        .anyMatch(
-            part ->
-                (part instanceof Binary binary && binary.sign().equals("/"))
-                    || (part instanceof Call call && call.function().equals("percent")));
+        .anyMatch(part ->
+            (part instanceof Binary binary && binary.sign().equals("/"))
+                || (part instanceof Call call && call.function().equals("percent")));
   }
 
   /** Reports half of the voters as a limit. */
@@ -102,18 +100,16 @@ final class ExpressionLint implements CheckLint {
     term.all()
         .filter(part -> part instanceof Binary binary && binary.isOrdering())
         .flatMap(comparison -> comparison.parts().stream())
-        .filter(
-            side ->
-                MajorityPattern.halfOf(side)
-                    .filter(whole -> whole instanceof Name name && sizes.contains(name.name()))
-                    .isPresent())
-        .forEach(
-            side ->
-                check.report(
-                    Code.HAND_WRITTEN_QUORUM,
-                    place(text, side),
-                    "half of the voters are not a majority; compare with >= quorum(%s), or < quorum(%1$s)"
-                        .formatted(side.names().findFirst().orElseThrow())));
+        .filter(side ->
+            MajorityPattern.halfOf(side)
+                .filter(whole -> whole instanceof Name name && sizes.contains(name.name()))
+                .isPresent())
+        .forEach(side ->
+            check.report(
+                Code.HAND_WRITTEN_QUORUM,
+                place(text, side),
+                "half of the voters are not a majority; compare with >= quorum(%s), or < quorum(%1$s)"
+                    .formatted(side.names().findFirst().orElseThrow())));
   }
 
   /** Reports majorities that are computed by hand. */

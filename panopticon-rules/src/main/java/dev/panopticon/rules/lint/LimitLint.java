@@ -76,16 +76,15 @@ final class LimitLint implements CheckLint {
         check
             .conditions()
             .filter(any -> check.term("idle").isPresent())
-            .flatMap(
-                all ->
-                    NumberLine.of(
-                        new Conditions(
-                            check.term("idle"),
-                            all.healthy(),
-                            all.warning(),
-                            check.check().bands().otherwise()),
-                        check.numbers(),
-                        check.parameters()))
+            .flatMap(all ->
+                NumberLine.of(
+                    new Conditions(
+                        check.term("idle"),
+                        all.healthy(),
+                        all.warning(),
+                        check.check().bands().otherwise()),
+                    check.numbers(),
+                    check.parameters()))
             .stream()
             .flatMap(line -> line.intervals().stream())
             .filter(one -> one.outcome().healthy() != Truth.HOLDS && values.meets(one.numbers()))

@@ -155,10 +155,8 @@ record LintedCheck(
     boolean hasWarning = map().has("warning");
     return term("healthy")
         .filter(healthy -> !loaded.isRequestCheck())
-        .map(
-            healthy ->
-                new Conditions(
-                    term("valid"), healthy, term("warning"), check().bands().otherwise()))
+        .map(healthy ->
+            new Conditions(term("valid"), healthy, term("warning"), check().bands().otherwise()))
         .filter(conditions -> conditions.warning().isPresent() == hasWarning);
   }
 
@@ -185,13 +183,12 @@ record LintedCheck(
     check()
         .question()
         .inputs()
-        .forEach(
-            one ->
-                queries.put(
-                    one.name(),
-                    one.alternatives().stream()
-                        .map(Query::text)
-                        .collect(Collectors.joining(" or ", fold + "(", ")"))));
+        .forEach(one ->
+            queries.put(
+                one.name(),
+                one.alternatives().stream()
+                    .map(Query::text)
+                    .collect(Collectors.joining(" or ", fold + "(", ")"))));
     // The arithmetic of a formula is also PromQL.
     String formula = isQueried(number) ? number : map().text("value");
     Function<Selector, String> query =

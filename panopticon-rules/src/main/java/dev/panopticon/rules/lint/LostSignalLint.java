@@ -55,9 +55,8 @@ final class LostSignalLint implements CheckLint {
     Stream<String> advice() {
       return Stream.concat(
           whole.all().stream()
-              .map(
-                  part ->
-                      part instanceof Call call && !call.operands().isEmpty() ? ofCall(call) : ""),
+              .map(part ->
+                  part instanceof Call call && !call.operands().isEmpty() ? ofCall(call) : ""),
           Stream.of(ofTime(), ofSeries()));
     }
 
@@ -130,22 +129,18 @@ final class LostSignalLint implements CheckLint {
     private String ofDisks(Call call) {
       boolean keepsDisks =
           call.grouping()
-                  .filter(
-                      by ->
-                          by.keyword().equalsIgnoreCase("by")
-                              == by.labels().stream().anyMatch(ONE_DISK.asMatchPredicate()))
+                  .filter(by ->
+                      by.keyword().equalsIgnoreCase("by")
+                          == by.labels().stream().anyMatch(ONE_DISK.asMatchPredicate()))
                   .isPresent()
               || check.check().voters().by().stream().anyMatch(ONE_DISK.asMatchPredicate());
       boolean hasSeveral =
           call.selectors().stream()
               .filter(one -> MetricKind.of(one) == MetricKind.DISK)
-              .anyMatch(
-                  one ->
-                      one.matchers().stream()
-                          .noneMatch(
-                              matcher ->
-                                  matcher.isEquality()
-                                      && ONE_DISK.matcher(matcher.label()).matches()));
+              .anyMatch(one ->
+                  one.matchers().stream()
+                      .noneMatch(matcher ->
+                          matcher.isEquality() && ONE_DISK.matcher(matcher.label()).matches()));
       return hasSeveral && !keepsDisks && !call.has(Range.class)
           ? "'%s' lets an empty disk hide a full one; remove it, so that each disk is rated"
               .formatted(call.name())
@@ -156,10 +151,9 @@ final class LostSignalLint implements CheckLint {
     private String ofBest(Call call, Direction hidden, String other) {
       boolean isOfInstances =
           call.grouping()
-                  .filter(
-                      by ->
-                          !List.of("instance", "job").containsAll(by.labels())
-                              || !by.keyword().equalsIgnoreCase("by"))
+                  .filter(by ->
+                      !List.of("instance", "job").containsAll(by.labels())
+                          || !by.keyword().equalsIgnoreCase("by"))
                   .isEmpty()
               && List.of("host", "instance").containsAll(check.check().voters().by());
       return isOfInstances
@@ -190,11 +184,10 @@ final class LostSignalLint implements CheckLint {
       return hasOneCode
               && metric(whole).contains("http")
               && siblings()
-                  .noneMatch(
-                      other ->
-                          QueryFacts.of(other.text()).reads(metric(whole))
-                              && QueryFacts.of(other.text()).matchers().stream()
-                                  .anyMatch(one -> one.value().startsWith("5")))
+                  .noneMatch(other ->
+                      QueryFacts.of(other.text()).reads(metric(whole))
+                          && QueryFacts.of(other.text()).matchers().stream()
+                              .anyMatch(one -> one.value().startsWith("5")))
           ? "this misses the status codes 502, 503 and 504; write =~\"5..\""
           : "";
     }

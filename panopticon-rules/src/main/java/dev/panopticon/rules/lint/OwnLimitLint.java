@@ -46,12 +46,11 @@ record OwnLimitLint(LintedCheck check) {
       earlier.stream()
           .filter(this::ratesMoreNumbers)
           .findFirst()
-          .ifPresent(
-              form ->
-                  report(
-                      written(HEALTHY),
-                      "may only warn if this condition fails, but was critical in an earlier release; to be paged, give that check `warning: %s`"
-                          .formatted(form.text(WARNING).strip())));
+          .ifPresent(form ->
+              report(
+                  written(HEALTHY),
+                  "may only warn if this condition fails, but was critical in an earlier release; to be paged, give that check `warning: %s`"
+                      .formatted(form.text(WARNING).strip())));
     }
   }
 
@@ -98,11 +97,10 @@ record OwnLimitLint(LintedCheck check) {
   }
 
   private void report(Optional<Place> place, String step) {
-    place.ifPresent(
-        at ->
-            check.report(
-                Code.UPGRADE_STEP,
-                at,
-                "'%s' %s, and otherwise suppress this code".formatted(check.path(), step)));
+    place.ifPresent(at ->
+        check.report(
+            Code.UPGRADE_STEP,
+            at,
+            "'%s' %s, and otherwise suppress this code".formatted(check.path(), step)));
   }
 }

@@ -16,12 +16,11 @@ final class QuantileLint implements CheckLint {
     QueryLocation.of(check.loaded()).stream()
         .filter(query -> failsWithoutTraffic(query, check))
         .findFirst()
-        .ifPresent(
-            query ->
-                check.report(
-                    Code.QUANTILE_WITHOUT_IDLE,
-                    query.place(),
-                    "histogram_quantile is NaN while there are no requests, and the instance then counts as silent; query the request rate too, and add `idle: requests < 0.01`"));
+        .ifPresent(query ->
+            check.report(
+                Code.QUANTILE_WITHOUT_IDLE,
+                query.place(),
+                "histogram_quantile is NaN while there are no requests, and the instance then counts as silent; query the request rate too, and add `idle: requests < 0.01`"));
   }
 
   /** A query that filters NaN out is safe only if its result may be missing. */

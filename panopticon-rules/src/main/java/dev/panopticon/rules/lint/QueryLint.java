@@ -46,13 +46,12 @@ record QueryLint(String hostLabel) implements CheckLint {
     asked.stream()
         .filter(query -> LEADER_ONLY.contains(query.metric()))
         .filter(query -> isVotedByAll(check))
-        .forEach(
-            query ->
-                check.report(
-                    Code.LEADER_ONLY,
-                    query.place(),
-                    "only the leader reports %s, but all voters are expected to; write 'combine: best', so that one is enough"
-                        .formatted(query.metric())));
+        .forEach(query ->
+            check.report(
+                Code.LEADER_ONLY,
+                query.place(),
+                "only the leader reports %s, but all voters are expected to; write 'combine: best', so that one is enough"
+                    .formatted(query.metric())));
     asked.stream()
         .filter(query -> SELF_COUNT.contains(query.metric()))
         .forEach(query -> selfCount(query, check));
@@ -63,13 +62,12 @@ record QueryLint(String hostLabel) implements CheckLint {
     List<String> joined = query.isFirst() ? by : check.check().question().joinOn().orElse(by);
     Aggregation.of(query.query().text())
         .filter(aggregation -> query.isFirst() || !aggregation.isTotal()) // holds for every voter
-        .flatMap(
-            aggregation ->
-                joined.stream()
-                    .map(label -> label.equals(HOST) ? hostLabel : label)
-                    .filter(label -> !aggregation.has(label))
-                    .findFirst()
-                    .map(label -> lost(label, aggregation, query.isFirst())))
+        .flatMap(aggregation ->
+            joined.stream()
+                .map(label -> label.equals(HOST) ? hostLabel : label)
+                .filter(label -> !aggregation.has(label))
+                .findFirst()
+                .map(label -> lost(label, aggregation, query.isFirst())))
         .ifPresent(message -> check.report(Code.NO_VOTER_LABEL, query.place(), message));
   }
 

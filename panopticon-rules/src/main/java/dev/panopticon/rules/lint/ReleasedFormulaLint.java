@@ -70,10 +70,9 @@ final class ReleasedFormulaLint implements CheckLint {
     // The id of a check that a pack for services inherits has its place in that pack.
     boolean isInherited =
         check.owner().source().bases().stream()
-            .anyMatch(
-                base ->
-                    base.checks().contains(check.check().id())
-                        && base.keys().place().source().equals(check.place("healthy").source()));
+            .anyMatch(base ->
+                base.checks().contains(check.check().id())
+                    && base.keys().place().source().equals(check.place("healthy").source()));
     if (isInherited
         || check.check().isUp()
         || check.place("healthy").source().equals(pack)
@@ -87,11 +86,8 @@ final class ReleasedFormulaLint implements CheckLint {
     return QueryLocation.of(check.loaded()).stream()
         .findFirst()
         .filter(query -> query.place().source().equals(check.place("healthy").source()))
-        .filter(
-            query ->
-                isShipped
-                    ? lacksTitle || isForeign(query, pack)
-                    : lacksTitle && isForeign(query, pack))
+        .filter(query ->
+            isShipped ? lacksTitle || isForeign(query, pack) : lacksTitle && isForeign(query, pack))
         .map(QueryLocation::place);
   }
 

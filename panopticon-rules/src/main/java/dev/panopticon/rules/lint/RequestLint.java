@@ -97,14 +97,12 @@ final class RequestLint implements CheckLint {
   private static boolean hasOnlyWords(FailedSeries series) {
     return !series.selections().isEmpty()
         && series.selections().stream()
-            .allMatch(
-                one ->
-                    one.counter().matches("(?s)\\w*http.*")
-                        && one.conditions().stream()
-                            .anyMatch(
-                                condition ->
-                                    condition.label().matches("code|(http.*)?status_code")
-                                        && !condition.words().isEmpty()));
+            .allMatch(one ->
+                one.counter().matches("(?s)\\w*http.*")
+                    && one.conditions().stream()
+                        .anyMatch(condition ->
+                            condition.label().matches("code|(http.*)?status_code")
+                                && !condition.words().isEmpty()));
   }
 
   private static boolean hasWrongUnit(
@@ -170,10 +168,8 @@ final class RequestLint implements CheckLint {
             .toList();
     List<String> missed =
         LabelCondition.SERVER_ERRORS.stream()
-            .filter(
-                code ->
-                    all.stream()
-                        .noneMatch(series -> series.mayInclude(code) && !hasOnlyWords(series)))
+            .filter(code ->
+                all.stream().noneMatch(series -> series.mayInclude(code) && !hasOnlyWords(series)))
             .sorted()
             .toList();
     // One or two codes may be left out on purpose.

@@ -33,19 +33,18 @@ record StackLint(LintedCluster cluster) {
         || (kind.mayBePlatform() && hasExporter)) {
       stacks(component)
           .findFirst()
-          .ifPresent(
-              stack ->
-                  cluster.report(
-                      component,
-                      Code.MISSING_KIND,
-                      stack.place(),
-                      ("'%s' states no kind, which decides whether services that work can lower its rating;"
-                              + " add `init: { kind: platform }` to it if no request passes through it, `%s` if requests do, or `unknown` if its outage must always page")
-                          .formatted(
-                              component.component().id(),
-                              component.component().checks().stream().anyMatch(Check::isSymptom)
-                                  ? "service"
-                                  : "store")));
+          .ifPresent(stack ->
+              cluster.report(
+                  component,
+                  Code.MISSING_KIND,
+                  stack.place(),
+                  ("'%s' states no kind, which decides whether services that work can lower its rating;"
+                          + " add `init: { kind: platform }` to it if no request passes through it, `%s` if requests do, or `unknown` if its outage must always page")
+                      .formatted(
+                          component.component().id(),
+                          component.component().checks().stream().anyMatch(Check::isSymptom)
+                              ? "service"
+                              : "store")));
     }
   }
 
@@ -56,20 +55,17 @@ record StackLint(LintedCluster cluster) {
         .forEach(name -> sizes.merge(name.text(), 1, Integer::sum));
     for (LoadedComponent component : cluster.components()) {
       stacks(component)
-          .filter(
-              name ->
-                  sizes.getOrDefault(name.text(), 0) == 1 && !isConfirmed(name.text(), component))
-          .forEach(
-              name ->
-                  meant(name.text(), sizes.keySet())
-                      .ifPresent(
-                          other ->
-                              cluster.report(
-                                  component,
-                                  Code.ORPHAN,
-                                  name.place(),
-                                  "'%s' is alone in the stack '%s', so it is not linked to the faults of others; did you mean '%s'?"
-                                      .formatted(component.component().id(), name.text(), other))));
+          .filter(name ->
+              sizes.getOrDefault(name.text(), 0) == 1 && !isConfirmed(name.text(), component))
+          .forEach(name ->
+              meant(name.text(), sizes.keySet())
+                  .ifPresent(other ->
+                      cluster.report(
+                          component,
+                          Code.ORPHAN,
+                          name.place(),
+                          "'%s' is alone in the stack '%s', so it is not linked to the faults of others; did you mean '%s'?"
+                              .formatted(component.component().id(), name.text(), other))));
     }
   }
 

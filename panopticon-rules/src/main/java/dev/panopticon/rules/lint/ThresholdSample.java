@@ -65,11 +65,10 @@ final class ThresholdSample {
     Conditions conditions = conditions();
     return (isFree(conditions) ? compared.keySet() : Set.<String>of())
         .stream()
-            .flatMap(
-                name ->
-                    rows.stream()
-                        .filter(row -> Double.valueOf(0).equals(row.get(name)))
-                        .flatMap(row -> NumberLine.of(conditions, List.of(name), row).stream()))
+            .flatMap(name ->
+                rows.stream()
+                    .filter(row -> Double.valueOf(0).equals(row.get(name)))
+                    .flatMap(row -> NumberLine.of(conditions, List.of(name), row).stream()))
             .map(NumberLine::bands);
   }
 
@@ -84,10 +83,8 @@ final class ThresholdSample {
         && terms.stream()
             .flatMap(ExpressionNode::all)
             .filter(part -> part.parts().stream().noneMatch(Quoted.class::isInstance))
-            .noneMatch(
-                part ->
-                    part instanceof Call
-                        || (part instanceof Binary b && b.sign().matches("%|[!=]=")));
+            .noneMatch(part ->
+                part instanceof Call || (part instanceof Binary b && b.sign().matches("%|[!=]=")));
   }
 
   private Conditions conditions() {

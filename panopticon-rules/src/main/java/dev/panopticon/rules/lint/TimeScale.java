@@ -90,9 +90,8 @@ enum TimeScale {
   /** A sum of times that is divided by their number is a mean, which has their unit. */
   private static boolean isCount(PromqlExpression divisor) {
     return divisor.all().stream()
-        .anyMatch(
-            part ->
-                part instanceof PromqlExpression.Selector selector
-                    && selector.name().orElse("").endsWith("_count"));
+        .anyMatch(part ->
+            part instanceof PromqlExpression.Selector selector
+                && selector.name().orElse("").endsWith("_count"));
   }
 }

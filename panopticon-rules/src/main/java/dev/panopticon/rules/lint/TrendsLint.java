@@ -47,9 +47,8 @@ final class TrendsLint {
                   .filter(edge -> !edge.impact().equals(Impact.none()))
                   .map(Dependency::on),
               component.group().stream().flatMap(group -> group.members().stream()))
-          .forEach(
-              on ->
-                  dependents.computeIfAbsent(on, id -> new LinkedHashSet<>()).add(component.id()));
+          .forEach(on ->
+              dependents.computeIfAbsent(on, id -> new LinkedHashSet<>()).add(component.id()));
       List<String> files = fileIds(loaded);
       if (!files.isEmpty() && files.stream().allMatch(id -> id.endsWith(SUFFIX))) {
         trends.put(component.id(), loaded);

@@ -27,9 +27,8 @@ record UpgradeLint(LintedCluster cluster) {
     for (LoadedComponent component : cluster.components()) {
       packs(component)
           .flatMap(pack -> ofPack(pack, all).stream())
-          .forEach(
-              step ->
-                  cluster.report(component, Code.UPGRADE_STEP, component.source().place(), step));
+          .forEach(step ->
+              cluster.report(component, Code.UPGRADE_STEP, component.source().place(), step));
     }
     cluster.checks().forEach(UpgradeLint::overrides);
     cluster.checks().forEach(check -> new OwnLimitLint(check).inspect());
@@ -87,11 +86,10 @@ record UpgradeLint(LintedCluster cluster) {
     if (id.equals("errors")
         && pack.contains("service")
         && check.owner().checks().stream()
-            .anyMatch(
-                one ->
-                    one.check().id().equals("requests")
-                        && pack(one).isPresent()
-                        && changed(one, "healthy", "warning").isEmpty())) {
+            .anyMatch(one ->
+                one.check().id().equals("requests")
+                    && pack(one).isPresent()
+                    && changed(one, "healthy", "warning").isEmpty())) {
       report(
           check,
           changed(loaded, "healthy", "warning"),

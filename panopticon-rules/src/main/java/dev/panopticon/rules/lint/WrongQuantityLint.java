@@ -72,10 +72,9 @@ final class WrongQuantityLint implements CheckLint {
   private static String ofPart(PromqlExpression part, ParsedQuery query) {
     if (part instanceof Selector selector) {
       return equalTo(selector, REGEX)
-          .map(
-              one ->
-                  "%1$s=%2$s compares the value as a string; write %1$s=~%2$s"
-                      .formatted(one.writtenLabel(), one.writtenValue()))
+          .map(one ->
+              "%1$s=%2$s compares the value as a string; write %1$s=~%2$s"
+                  .formatted(one.writtenLabel(), one.writtenValue()))
           .orElse("");
     }
     if (part instanceof Call call && !call.operands().isEmpty()) {
@@ -167,12 +166,11 @@ final class WrongQuantityLint implements CheckLint {
     return check.owner().source().map().map("each").isPresent()
         && !check.check().isUp()
         && QueryLocation.of(check.loaded()).stream()
-            .noneMatch(
-                query ->
-                    ShippedPacks.contain(query.place())
-                        || (!query.input().name().equals(TrafficRule.TARGETS)
-                            && QueryFacts.of(query.query().text()).matchers().stream()
-                                .anyMatch(one -> one.value().contains("{name"))))
+            .noneMatch(query ->
+                ShippedPacks.contain(query.place())
+                    || (!query.input().name().equals(TrafficRule.TARGETS)
+                        && QueryFacts.of(query.query().text()).matchers().stream()
+                            .anyMatch(one -> one.value().contains("{name"))))
         && Stream.of("value", "valid", "idle", "healthy")
             .noneMatch(key -> check.map().text(key).contains("name"));
   }

@@ -80,14 +80,13 @@ final class CappedQuantiles {
           .filter(Double::isFinite)
           .max(Double::compare)
           .filter(largest -> largest <= one.highest())
-          .ifPresent(
-              largest ->
-                  one.findings()
-                      .add(
-                          Code.LABEL_UNSEEN,
-                          one.place(),
-                          "this quantile never exceeds the largest bucket, %s, so it is always healthy; lower the limit, or use 'durations'"
-                              .formatted(SampleText.number(largest))));
+          .ifPresent(largest ->
+              one.findings()
+                  .add(
+                      Code.LABEL_UNSEEN,
+                      one.place(),
+                      "this quantile never exceeds the largest bucket, %s, so it is always healthy; lower the limit, or use 'durations'"
+                          .formatted(SampleText.number(largest))));
     }
   }
 }

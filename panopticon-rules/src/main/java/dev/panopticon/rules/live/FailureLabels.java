@@ -68,46 +68,37 @@ final class FailureLabels {
     List<Query> queries = candidates.stream().flatMap(FailureLabels::queries).distinct().toList();
     if (!queries.isEmpty()) {
       Snapshot found = source.fetch(queries);
-      candidates.forEach(
-          one ->
-              report(
-                  one, Answers.samples(found, queries(one).toList()).map(Sample::labels).toList()));
+      candidates.forEach(one ->
+          report(one, Answers.samples(found, queries(one).toList()).map(Sample::labels).toList()));
     }
   }
 
   /** Asks for one series for each value, with all its labels. */
   private static Stream<Query> queries(Candidate candidate) {
     return candidate.series().selections().stream()
-        .map(
-            one ->
-                Query.of(
-                    "topk by (%s) (1, last_over_time(%s[1h]))"
-                        .formatted(
-                            Names.labels(
-                                one.conditions().stream().map(LabelCondition::label).toList()),
-                            one.counter())));
+        .map(one ->
+            Query.of(
+                "topk by (%s) (1, last_over_time(%s[1h]))"
+                    .formatted(
+                        Names.labels(one.conditions().stream().map(LabelCondition::label).toList()),
+                        one.counter())));
   }
 
   private static void report(Candidate one, List<Labels> series) {
     boolean hasMatch =
         one.series().selections().stream()
-            .anyMatch(
-                selection ->
-                    series.stream()
-                        .anyMatch(
-                            labels ->
-                                selection.conditions().stream()
-                                    .allMatch(
-                                        condition ->
-                                            condition.matches(labels.value(condition.label())))));
+            .anyMatch(selection ->
+                series.stream()
+                    .anyMatch(labels ->
+                        selection.conditions().stream()
+                            .allMatch(
+                                condition -> condition.matches(labels.value(condition.label())))));
     List<LabelCondition> suspects =
         one.series()
             .conditions()
-            .filter(
-                condition ->
-                    one.isUnknown()
-                        || (!hasMatch
-                            && isSuspect(condition, values(condition, series), one.owner())))
+            .filter(condition ->
+                one.isUnknown()
+                    || (!hasMatch && isSuspect(condition, values(condition, series), one.owner())))
             .toList();
     if (!suspects.isEmpty()) {
       LabelCondition shown =

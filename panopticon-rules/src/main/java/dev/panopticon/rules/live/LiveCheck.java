@@ -150,18 +150,16 @@ public final class LiveCheck {
   public static List<String> unratedJobs(
       Map<Path, ? extends Map<String, ?>> clusterFiles, SampleSource source) {
     List<LoadedCluster> clusters = new ArrayList<>();
-    clusterFiles.forEach(
-        (file, parameters) ->
-            Discoveries.loader(new Problems()).load(file, parameters).stream()
-                .flatMap(all -> Discoveries.eachCluster(all, source).stream())
-                .forEach(loaded -> clusters.add(Discoveries.discover(loaded, source))));
+    clusterFiles.forEach((file, parameters) ->
+        Discoveries.loader(new Problems()).load(file, parameters).stream()
+            .flatMap(all -> Discoveries.eachCluster(all, source).stream())
+            .forEach(loaded -> clusters.add(Discoveries.discover(loaded, source))));
     // Clusters with the same `where` share their jobs. Others may be other environments.
     Map<Set<LabelMatcher>, List<Cluster>> byScope = new LinkedHashMap<>();
-    clusters.forEach(
-        one ->
-            byScope
-                .computeIfAbsent(Set.copyOf(one.where()), where -> new ArrayList<>())
-                .add(one.cluster()));
+    clusters.forEach(one ->
+        byScope
+            .computeIfAbsent(Set.copyOf(one.where()), where -> new ArrayList<>())
+            .add(one.cluster()));
     List<List<Query>> scopes = new ArrayList<>();
     byScope.forEach((where, same) -> scopes.add(UnratedJobs.queries(same, List.copyOf(where))));
     Snapshot found = source.fetch(scopes.stream().flatMap(List::stream).toList());
@@ -279,13 +277,9 @@ public final class LiveCheck {
             .map(one -> one.check().id())
             .collect(Collectors.toSet());
     return component.checks().stream()
-        .map(
-            one ->
-                new InspectedCheck(
-                    component,
-                    one,
-                    healthy.contains(one.check().id()),
-                    ofComponent.within(one.map())));
+        .map(one ->
+            new InspectedCheck(
+                component, one, healthy.contains(one.check().id()), ofComponent.within(one.map())));
   }
 
   private static Set<String> jobs(Answer answer) {

@@ -54,11 +54,10 @@ record OtherJobs(LoadedCluster loaded, SampleSource source, Snapshot snapshot) {
   /** Returns whether a series agrees with one of the targets in all labels that both have. */
   private static boolean isOf(Labels series, List<Labels> targets) {
     return targets.stream()
-        .anyMatch(
-            target ->
-                target.asMap().keySet().stream()
-                    .filter(series.asMap()::containsKey)
-                    .allMatch(label -> series.value(label).equals(target.value(label))));
+        .anyMatch(target ->
+            target.asMap().keySet().stream()
+                .filter(series.asMap()::containsKey)
+                .allMatch(label -> series.value(label).equals(target.value(label))));
   }
 
   /**

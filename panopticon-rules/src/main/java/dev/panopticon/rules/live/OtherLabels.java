@@ -24,16 +24,15 @@ record OtherLabels(List<Labels> series) {
     List<String> others = new ArrayList<>();
     location
         .wanted()
-        .forEach(
-            (label, wanted) -> {
-              List<String> values = NearMisses.values(label, series);
-              if (values.contains(wanted + ".0") && !values.contains(wanted)) {
-                // Prometheus 3 stores whole numbers in `le` and `quantile` like this.
-                others.add("%s \"%s.0\", not \"%2$s\"".formatted(label, wanted));
-              } else if (!values.contains(wanted)) {
-                others.add(values.isEmpty() ? "no label " + label : label + " " + shown(values));
-              }
-            });
+        .forEach((label, wanted) -> {
+          List<String> values = NearMisses.values(label, series);
+          if (values.contains(wanted + ".0") && !values.contains(wanted)) {
+            // Prometheus 3 stores whole numbers in `le` and `quantile` like this.
+            others.add("%s \"%s.0\", not \"%2$s\"".formatted(label, wanted));
+          } else if (!values.contains(wanted)) {
+            others.add(values.isEmpty() ? "no label " + label : label + " " + shown(values));
+          }
+        });
     String has =
         others.isEmpty() || series.isEmpty() ? "" : ": the source has " + String.join("; ", others);
     return "'%s' has samples, but none with these labels%s".formatted(location.metric(), has);

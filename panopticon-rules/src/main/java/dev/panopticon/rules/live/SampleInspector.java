@@ -146,11 +146,10 @@ final class SampleInspector {
     samples(check.queries()).forEach(sample -> seen.addAll(sample.labels().asMap().keySet()));
     List<String> needed =
         joinOn.stream()
-            .filter(
-                label ->
-                    label.equals("host")
-                        || seen.contains(label)
-                        || Suggestion.nearest(label, seen).isPresent())
+            .filter(label ->
+                label.equals("host")
+                    || seen.contains(label)
+                    || Suggestion.nearest(label, seen).isPresent())
             .toList();
     return needed.isEmpty() ? joinOn : needed;
   }
@@ -165,18 +164,17 @@ final class SampleInspector {
     seen.remove("__name__");
     loaded
         .readLabels()
-        .forEach(
-            (place, label) -> {
-              if (!ShippedPacks.contain(place)
-                  && samples.stream().allMatch(one -> one.labels().value(label).isEmpty())) {
-                findings.add(
-                    Code.LABEL_UNSEEN,
-                    place,
-                    "no sample of this query has a label '%s', so it is always empty%s"
-                        .formatted(label, Suggestion.of(label, seen)),
-                    Suggestion.notes(place, label, seen));
-              }
-            });
+        .forEach((place, label) -> {
+          if (!ShippedPacks.contain(place)
+              && samples.stream().allMatch(one -> one.labels().value(label).isEmpty())) {
+            findings.add(
+                Code.LABEL_UNSEEN,
+                place,
+                "no sample of this query has a label '%s', so it is always empty%s"
+                    .formatted(label, Suggestion.of(label, seen)),
+                Suggestion.notes(place, label, seen));
+          }
+        });
   }
 
   private void split(Split split, List<Sample> samples) {

@@ -84,11 +84,10 @@ final class Suspects {
     Function<Suspect, Stream<String>> inner =
         one -> one.alone().metric().isEmpty() ? Selectors.in(one.text()).stream() : Stream.of();
     Set<String> unseen = NoData.unseen(source, suspects.stream().flatMap(inner), "5m");
-    suspects.replaceAll(
-        one -> {
-          String text = inner.apply(one).filter(unseen::contains).findFirst().orElse(one.text());
-          return new Suspect(one.of(), one.at(), text, one.lack());
-        });
+    suspects.replaceAll(one -> {
+      String text = inner.apply(one).filter(unseen::contains).findFirst().orElse(one.text());
+      return new Suspect(one.of(), one.at(), text, one.lack());
+    });
   }
 
   private NoData askForDeadSelectors() {
@@ -192,18 +191,15 @@ final class Suspects {
   private static boolean hasDefault(String query) {
     return QueryFacts.of(query).tree().stream()
         .flatMap(whole -> whole.all().stream())
-        .flatMap(
-            part ->
-                part instanceof Binary or && or.operator().equals("or")
-                    ? or.right().all().stream()
-                    : Stream.empty())
-        .anyMatch(
-            part ->
-                (part instanceof PromqlExpression.Call call && call.name().equals("vector"))
-                    || (part instanceof Binary product
-                        && product.operator().equals("*")
-                        && product.operands().stream()
-                            .anyMatch(one -> one.constant().orElse(1) == 0)));
+        .flatMap(part ->
+            part instanceof Binary or && or.operator().equals("or")
+                ? or.right().all().stream()
+                : Stream.empty())
+        .anyMatch(part ->
+            (part instanceof PromqlExpression.Call call && call.name().equals("vector"))
+                || (part instanceof Binary product
+                    && product.operator().equals("*")
+                    && product.operands().stream().anyMatch(one -> one.constant().orElse(1) == 0)));
   }
 
   /** Returns whether no query of a check was written by the user, even through a parameter. */

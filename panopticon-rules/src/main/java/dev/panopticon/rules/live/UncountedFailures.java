@@ -87,52 +87,44 @@ final class UncountedFailures {
 
   void add(LoadedComponent owner, LoadedCheck check, Findings findings) {
     choice(owner, check)
-        .ifPresent(
-            place ->
-                selections(check)
-                    .flatMap(one -> rates(one).stream())
-                    .forEach(
-                        rates ->
-                            candidates.putIfAbsent(rates, new Candidate(place, check, findings))));
+        .ifPresent(place ->
+            selections(check)
+                .flatMap(one -> rates(one).stream())
+                .forEach(
+                    rates -> candidates.putIfAbsent(rates, new Candidate(place, check, findings))));
   }
 
   private Optional<Rates> rates(Selection selection) {
     return QueryFacts.of(selection.counter()).selectors().stream()
         .filter(one -> one.metric().isPresent())
         .findFirst()
-        .map(
-            selector -> {
-              String metric = selector.metric().orElseThrow();
-              List<String> scope =
-                  selector.matchers().stream()
-                      .filter(one -> !OF_REQUEST.matcher(one.label()).matches())
-                      .map(Matcher::text)
-                      .toList();
-              String all = metric + "{" + String.join(",", scope) + "}";
-              String failed =
-                  ParsedQuery.addMatchers(
-                      Names.label(selection.conditions().get(0).label())
-                          + "=~"
-                          + Names.quoted(FAILURE),
-                      all);
-              String others =
-                  counted.stream()
-                      .filter(
-                          one ->
-                              one.equals(selection)
-                                  || (one.counter().startsWith(metric)
-                                      && scope.stream().allMatch(one.counter()::contains)))
-                      .map(
-                          one ->
-                              " unless rate(%s[5m])"
-                                  .formatted(
-                                      ParsedQuery.addMatchers(one.matchers(), one.counter())))
-                      .distinct()
-                      .collect(Collectors.joining());
-              return new Rates(
-                  Query.of("rate(%s[5m]) > 0%s".formatted(failed, others)),
-                  Query.of("sum(rate(%s[5m]))".formatted(all)));
-            });
+        .map(selector -> {
+          String metric = selector.metric().orElseThrow();
+          List<String> scope =
+              selector.matchers().stream()
+                  .filter(one -> !OF_REQUEST.matcher(one.label()).matches())
+                  .map(Matcher::text)
+                  .toList();
+          String all = metric + "{" + String.join(",", scope) + "}";
+          String failed =
+              ParsedQuery.addMatchers(
+                  Names.label(selection.conditions().get(0).label()) + "=~" + Names.quoted(FAILURE),
+                  all);
+          String others =
+              counted.stream()
+                  .filter(one ->
+                      one.equals(selection)
+                          || (one.counter().startsWith(metric)
+                              && scope.stream().allMatch(one.counter()::contains)))
+                  .map(one ->
+                      " unless rate(%s[5m])"
+                          .formatted(ParsedQuery.addMatchers(one.matchers(), one.counter())))
+                  .distinct()
+                  .collect(Collectors.joining());
+          return new Rates(
+              Query.of("rate(%s[5m]) > 0%s".formatted(failed, others)),
+              Query.of("sum(rate(%s[5m]))".formatted(all)));
+        });
   }
 
   void report(SampleSource source) {
@@ -146,15 +138,10 @@ final class UncountedFailures {
     if (!candidates.isEmpty()) {
       Snapshot totals =
           source.fetch(candidates.keySet().stream().map(Rates::all).distinct().toList());
-      candidates.forEach(
-          (rates, one) ->
-              Answers.samples(totals.answer(rates.all()))
-                  .forEach(
-                      all ->
-                          report(
-                              one,
-                              Answers.samples(failures.answer(rates.uncounted())),
-                              all.value())));
+      candidates.forEach((rates, one) ->
+          Answers.samples(totals.answer(rates.all()))
+              .forEach(all ->
+                  report(one, Answers.samples(failures.answer(rates.uncounted())), all.value())));
     }
   }
 

@@ -33,13 +33,11 @@ import java.util.stream.Stream;
 record UnjoinableSamples(Snapshot snapshot, String hostLabel, UnpairedSamples unpaired) {
   void report(LoadedCheck loaded, Findings findings) {
     problem(loaded.check())
-        .ifPresent(
-            problem ->
-                findings.add(
-                    Code.NOT_JOINABLE,
-                    loaded.id().place(),
-                    "exported rules may not rate this check as the library does, because "
-                        + problem));
+        .ifPresent(problem ->
+            findings.add(
+                Code.NOT_JOINABLE,
+                loaded.id().place(),
+                "exported rules may not rate this check as the library does, because " + problem));
   }
 
   private Optional<String> problem(Check check) {

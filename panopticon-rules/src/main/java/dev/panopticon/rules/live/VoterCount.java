@@ -86,11 +86,8 @@ final class VoterCount {
     String have = Text.count(heard.size(), "voter has samples", "voters have samples");
     Optional<Node> voters = loaded.map().get("voters");
     Optional<Place> origin =
-        voters.flatMap(
-            one ->
-                one instanceof Node.Scalar name
-                    ? inspected.owner().origin(name)
-                    : Optional.empty());
+        voters.flatMap(one ->
+            one instanceof Node.Scalar name ? inspected.owner().origin(name) : Optional.empty());
     String message =
         "%s, %d %s expected%s"
             .formatted(

@@ -29,11 +29,8 @@ record VoterLabels(String hostLabel) {
    */
   private static List<String> spellings(String label, List<String> by) {
     return by.stream()
-        .filter(
-            other ->
-                other.equals(label)
-                    || other.equals(EXPORTED + label)
-                    || label.equals(EXPORTED + other))
+        .filter(other ->
+            other.equals(label) || other.equals(EXPORTED + label) || label.equals(EXPORTED + other))
         .toList();
   }
 

@@ -34,15 +34,14 @@ final class WrongSizes {
   }
 
   void report() {
-    bySize.forEach(
-        (size, all) -> {
-          Finding first = all.get(0);
-          if (all.size() == 1) {
-            first.findings().add(size.code(), first.query(), first.message(), first.notes());
-          } else {
-            String message = "in %d checks, %s".formatted(all.size(), first.message());
-            first.findings().add(size.code(), size.origin(), message);
-          }
-        });
+    bySize.forEach((size, all) -> {
+      Finding first = all.get(0);
+      if (all.size() == 1) {
+        first.findings().add(size.code(), first.query(), first.message(), first.notes());
+      } else {
+        String message = "in %d checks, %s".formatted(all.size(), first.message());
+        first.findings().add(size.code(), size.origin(), message);
+      }
+    });
   }
 }

@@ -80,12 +80,11 @@ final class BoundaryValues {
     values
         .byVote
         .values()
-        .forEach(
-            ofVote ->
-                ofVote.sort(
-                    Comparator.comparing(VoterValues::isOdd)
-                        .thenComparing(values.idle::contains)
-                        .thenComparingDouble(VoterValues::largest)));
+        .forEach(ofVote ->
+            ofVote.sort(
+                Comparator.comparing(VoterValues::isOdd)
+                    .thenComparing(values.idle::contains)
+                    .thenComparingDouble(VoterValues::largest)));
     List<VoterValues> healthy = values.byVote.getOrDefault(Vote.HEALTHY, List.of());
     return new Found(values.byVote, healthy.stream().filter(values.idle::contains).toList());
   }

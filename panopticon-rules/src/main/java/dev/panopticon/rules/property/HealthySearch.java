@@ -64,12 +64,11 @@ final class HealthySearch {
       check
           .samples()
           .of(voter, healthy.get(0), 0, "")
-          .forEach(
-              (query, samples) -> {
-                if (before.samples(query).isEmpty()) {
-                  series.replace(query, List.of(), samples);
-                }
-              });
+          .forEach((query, samples) -> {
+            if (before.samples(query).isEmpty()) {
+              series.replace(query, List.of(), samples);
+            }
+          });
     }
   }
 

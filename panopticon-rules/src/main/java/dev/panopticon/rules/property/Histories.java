@@ -142,14 +142,13 @@ public final class Histories {
     }
     List<Labels> names = List.copyOf(series.keySet());
     return Combinators.combine(series.values().stream().map(this::values).toList())
-        .as(
-            values -> {
-              Map<Labels, String> drawn = new LinkedHashMap<>();
-              for (int i = 0; i < names.size(); i++) {
-                drawn.put(names.get(i), values.get(i));
-              }
-              return new History(cluster, interval, scrapes, drawn);
-            });
+        .as(values -> {
+          Map<Labels, String> drawn = new LinkedHashMap<>();
+          for (int i = 0; i < names.size(); i++) {
+            drawn.put(names.get(i), values.get(i));
+          }
+          return new History(cluster, interval, scrapes, drawn);
+        });
   }
 
   private Arbitrary<String> values(Range range) {

@@ -94,9 +94,8 @@ public final class History {
     StringBuilder test = new StringBuilder("\n  generated history:\n");
     test.append("    samples: \"# none of the file\"\n");
     test.append("    interval: %s\n    series:\n".formatted(Durations.printSetting(interval)));
-    series.forEach(
-        (labels, values) ->
-            test.append("      %s: %s\n".formatted(YamlValues.quoted(labels.toString()), values)));
+    series.forEach((labels, values) ->
+        test.append("      %s: %s\n".formatted(YamlValues.quoted(labels.toString()), values)));
     String end = Durations.printSetting(interval.multipliedBy(scrapes - 1L));
     test.append("    steps:\n")
         .append(

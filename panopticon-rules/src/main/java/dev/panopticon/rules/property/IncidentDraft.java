@@ -90,12 +90,11 @@ record IncidentDraft(
     for (Move move : moves) {
       move.stored().forEach(sample -> stored.put(sample.labels(), sample.value()));
       move.computed()
-          .forEach(
-              (query, samples) -> {
-                Map<Labels, Double> values =
-                    computed.computeIfAbsent(query, first -> new LinkedHashMap<>());
-                samples.forEach(sample -> values.put(sample.labels(), sample.value()));
-              });
+          .forEach((query, samples) -> {
+            Map<Labels, Double> values =
+                computed.computeIfAbsent(query, first -> new LinkedHashMap<>());
+            samples.forEach(sample -> values.put(sample.labels(), sample.value()));
+          });
     }
     Map<Query, Answer> answers = new LinkedHashMap<>(recording.answers());
     computed.forEach(

@@ -115,10 +115,9 @@ final class IncidentGenerator {
       for (Query query : input.alternatives()) {
         if (!series.samples(query).isEmpty() && !voters.isEmpty()) {
           SampleFactory.names(input)
-              .forEach(
-                  name ->
-                      numbers.add(
-                          new MovableNumber(check, input, query, name, voters, Optional.empty())));
+              .forEach(name ->
+                  numbers.add(
+                      new MovableNumber(check, input, query, name, voters, Optional.empty())));
         }
       }
     }

@@ -81,14 +81,13 @@ final class IncidentText {
   private static String result(List<Sample> samples) {
     return YamlValues.quoted(
         samples.stream()
-            .map(
-                sample ->
-                    "%s %s"
-                        .formatted(
-                            sample.labels().metric().isEmpty()
-                                ? sample.labels().with(Labels.NAME, "result")
-                                : sample.labels(),
-                            SampleText.number(sample.value())))
+            .map(sample ->
+                "%s %s"
+                    .formatted(
+                        sample.labels().metric().isEmpty()
+                            ? sample.labels().with(Labels.NAME, "result")
+                            : sample.labels(),
+                        SampleText.number(sample.value())))
             .collect(Collectors.joining("\n")));
   }
 
@@ -140,10 +139,8 @@ final class IncidentText {
     if (!incident.lost().isEmpty()) {
       test.append("    ").append(without()).append('\n');
     }
-    maps.forEach(
-        (key, entries) ->
-            test.append(
-                "    %s: {\n      %s }\n".formatted(key, String.join(",\n      ", entries))));
+    maps.forEach((key, entries) ->
+        test.append("    %s: {\n      %s }\n".formatted(key, String.join(",\n      ", entries))));
     if (incident.cluster().isPresent()) {
       ClusterStatus status = incident.status();
       test.append("    expect: { cluster: %s }\n".formatted(status.rating().word()));

@@ -64,9 +64,8 @@ record IncidentTraffic(Incident incident, Component component) {
       }
       Check check = (uneven.isEmpty() ? sharing : uneven).get(0);
       facts(check)
-          .forEach(
-              (labels, fact) ->
-                  statements.put(path(check) + (uneven.isEmpty() ? "" : labels), fact));
+          .forEach((labels, fact) ->
+              statements.put(path(check) + (uneven.isEmpty() ? "" : labels), fact));
     }
     return statements;
   }
@@ -89,10 +88,9 @@ record IncidentTraffic(Incident incident, Component component) {
             .orElse(null);
     boolean isOnlyChange =
         checks()
-                .allMatch(
-                    one ->
-                        !isChanged(one, RECENT.name(measured(one)))
-                            || sum(one, RECENT.name(measured(one))) == 0)
+                .allMatch(one ->
+                    !isChanged(one, RECENT.name(measured(one)))
+                        || sum(one, RECENT.name(measured(one))) == 0)
             && checks()
                 .filter(one -> isChanged(one, requests))
                 .allMatch(one -> Set.copyOf(values(one, requests).values()).size() == 1);
@@ -113,17 +111,16 @@ record IncidentTraffic(Incident incident, Component component) {
     Map<Labels, Double> measured = values(check, RECENT.name(measured(check)));
     Map<Labels, String> facts = new LinkedHashMap<>();
     values(check, RECENT.name(Window.REQUESTS))
-        .forEach(
-            (labels, requests) -> {
-              if (requests > 0) {
-                double each = measured.getOrDefault(labels, 0.0) / requests;
-                facts.put(
-                    labels,
-                    rule(check) instanceof FailureRule
-                        ? number(100 * each) + " % fail"
-                        : number(each) + " s each");
-              }
-            });
+        .forEach((labels, requests) -> {
+          if (requests > 0) {
+            double each = measured.getOrDefault(labels, 0.0) / requests;
+            facts.put(
+                labels,
+                rule(check) instanceof FailureRule
+                    ? number(100 * each) + " % fail"
+                    : number(each) + " s each");
+          }
+        });
     return facts;
   }
 

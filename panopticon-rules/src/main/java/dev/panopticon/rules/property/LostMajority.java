@@ -116,7 +116,8 @@ final class LostMajority {
             falsified: a lost majority is critical
             of %d hosts without %s, %s is %s
             its explanation:
-            %s"""
+            %s\
+            """
                 .formatted(hosts.size(), lost, component, rating(status).word(), status.explain()));
       }
     }

@@ -35,12 +35,11 @@ record Recording(Cluster cluster, Snapshot snapshot) {
     }
     List<String> unrated = new ArrayList<>();
     StatusComparison.checks(cluster.evaluate(snapshot))
-        .forEach(
-            (path, check) -> {
-              if (!check.isAnswered() || check.rating().isWorseThan(Rating.WARNING)) {
-                unrated.add("%s is %s: %s".formatted(path, check.rating().word(), check.reason()));
-              }
-            });
+        .forEach((path, check) -> {
+          if (!check.isAnswered() || check.rating().isWorseThan(Rating.WARNING)) {
+            unrated.add("%s is %s: %s".formatted(path, check.rating().word(), check.reason()));
+          }
+        });
     if (!unrated.isEmpty()) {
       throw new IllegalArgumentException(
           "the recording must be that of a working cluster; for computed queries, take it from a rule test with 'series', 'traffic' or 'answer':\n"

@@ -212,11 +212,12 @@ public final class RuleProperties {
 
   private static String report(String claim, String how, Snapshot snapshot, String explanation) {
     return """
-        falsified: %s
-        %s
-        the smallest snapshot that was found:
-        %sits explanation:
-        %s"""
+    falsified: %s
+    %s
+    the smallest snapshot that was found:
+    %sits explanation:
+    %s\
+    """
         .formatted(claim, how, SnapshotEdits.print(snapshot), explanation);
   }
 }

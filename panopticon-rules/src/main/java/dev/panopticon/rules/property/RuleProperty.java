@@ -78,11 +78,10 @@ record RuleProperty(String claim, Function<Situation, List<Supplier<Optional<Str
   }
 
   private static List<Supplier<Optional<String>>> order(Situation now) {
-    return List.of(
-        () ->
-            StatusComparison.firstDifferent(
-                    now.evaluate(SnapshotEdits.reversed(now.snapshot())), now.status())
-                .map("with all samples in reverse order: "::concat));
+    return List.of(() ->
+        StatusComparison.firstDifferent(
+                now.evaluate(SnapshotEdits.reversed(now.snapshot())), now.status())
+            .map("with all samples in reverse order: "::concat));
   }
 
   /**
@@ -92,23 +91,21 @@ record RuleProperty(String claim, Function<Situation, List<Supplier<Optional<Str
   private static List<Supplier<Optional<String>>> missing(Situation now) {
     List<Supplier<Optional<String>>> trials = new ArrayList<>();
     List<Query> all = List.copyOf(now.snapshot().answers().keySet());
-    trials.add(
-        () -> {
-          ClusterStatus status = now.evaluate(SnapshotEdits.with(now.snapshot(), all, NONE));
-          return claim("without any sample the cluster is healthy", status.rating().isHealthy());
-        });
+    trials.add(() -> {
+      ClusterStatus status = now.evaluate(SnapshotEdits.with(now.snapshot(), all, NONE));
+      return claim("without any sample the cluster is healthy", status.rating().isHealthy());
+    });
     for (SimulatedCheck generator : now.checks()) {
       if (generator.check().voters().expected() == 0) {
         continue; // no sample is good news
       }
       List<Query> queries = generator.queries();
-      trials.add(
-          () -> {
-            ClusterStatus status = now.evaluate(SnapshotEdits.with(now.snapshot(), queries, NONE));
-            return claim(
-                "without its samples %s is healthy".formatted(generator.path()),
-                rating(status, generator).isHealthy());
-          });
+      trials.add(() -> {
+        ClusterStatus status = now.evaluate(SnapshotEdits.with(now.snapshot(), queries, NONE));
+        return claim(
+            "without its samples %s is healthy".formatted(generator.path()),
+            rating(status, generator).isHealthy());
+      });
     }
     return trials;
   }
@@ -123,14 +120,13 @@ record RuleProperty(String claim, Function<Situation, List<Supplier<Optional<Str
     for (SimulatedCheck generator : now.checks()) {
       Rating least = Rating.best(generator.check().atMost().orElse(Rating.UNKNOWN), Rating.UNKNOWN);
       for (Query query : generator.queries()) {
-        trials.add(
-            () -> {
-              Snapshot failed = SnapshotEdits.with(now.snapshot(), List.of(query), FAILURE);
-              Rating rating = rating(now.evaluate(failed), generator);
-              return claim(
-                  "where %s fails, %s is %s".formatted(query, generator.path(), rating.word()),
-                  least.isWorseThan(rating));
-            });
+        trials.add(() -> {
+          Snapshot failed = SnapshotEdits.with(now.snapshot(), List.of(query), FAILURE);
+          Rating rating = rating(now.evaluate(failed), generator);
+          return claim(
+              "where %s fails, %s is %s".formatted(query, generator.path(), rating.word()),
+              least.isWorseThan(rating));
+        });
       }
     }
     return trials;
@@ -156,15 +152,13 @@ record RuleProperty(String claim, Function<Situation, List<Supplier<Optional<Str
     List<Supplier<Optional<String>>> trials = new ArrayList<>();
     for (SimulatedCheck generator : monotoneChecks(now)) {
       for (String voter : heard(generator, now.snapshot())) {
-        trials.add(
-            () -> {
-              ClusterStatus after =
-                  now.evaluate(
-                      SnapshotEdits.withoutVoter(now.snapshot(), generator.samples(), voter));
-              return StatusComparison.firstBetter(StatusComparison.strict(after), now.status())
-                  .filter(message -> StatusComparison.isNoVoteWorse(now.status(), after))
-                  .map("with %s silent in %s: ".formatted(voter, generator.path())::concat);
-            });
+        trials.add(() -> {
+          ClusterStatus after =
+              now.evaluate(SnapshotEdits.withoutVoter(now.snapshot(), generator.samples(), voter));
+          return StatusComparison.firstBetter(StatusComparison.strict(after), now.status())
+              .filter(message -> StatusComparison.isNoVoteWorse(now.status(), after))
+              .map("with %s silent in %s: ".formatted(voter, generator.path())::concat);
+        });
       }
     }
     return trials;
@@ -181,18 +175,17 @@ record RuleProperty(String claim, Function<Situation, List<Supplier<Optional<Str
     for (SimulatedCheck generator : monotoneChecks(now)) {
       for (String voter : generator.samples().expectedVoters()) {
         for (VoterValues other : generator.oneOfEachVote()) {
-          trials.add(
-              () -> {
-                ClusterStatus after =
-                    now.evaluate(
-                        SnapshotEdits.withVoter(now.snapshot(), generator.samples(), voter, other));
-                return StatusComparison.firstWorse(after, strict)
-                    .filter(message -> StatusComparison.isNoVoteWorse(after, now.status()))
-                    .map(
-                        "where %s votes %s in %s: "
-                                .formatted(voter, vote(after, generator, voter), generator.path())
-                            ::concat);
-              });
+          trials.add(() -> {
+            ClusterStatus after =
+                now.evaluate(
+                    SnapshotEdits.withVoter(now.snapshot(), generator.samples(), voter, other));
+            return StatusComparison.firstWorse(after, strict)
+                .filter(message -> StatusComparison.isNoVoteWorse(after, now.status()))
+                .map(
+                    "where %s votes %s in %s: "
+                            .formatted(voter, vote(after, generator, voter), generator.path())
+                        ::concat);
+          });
         }
       }
     }

@@ -253,11 +253,10 @@ final class SampleFactory {
     }
     List<String> parts =
         by.stream()
-            .map(
-                label ->
-                    label.equals(HOST)
-                        ? Voters.host(sample.labels(), hostLabel)
-                        : sample.labels().value(label))
+            .map(label ->
+                label.equals(HOST)
+                    ? Voters.host(sample.labels(), hostLabel)
+                    : sample.labels().value(label))
             .toList();
     return parts.stream().allMatch(String::isEmpty)
         ? "(no " + by.get(0) + ")"

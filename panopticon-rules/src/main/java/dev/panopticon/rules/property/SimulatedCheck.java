@@ -276,11 +276,10 @@ final class SimulatedCheck {
             && !check.voters().by().isEmpty();
     return series.samples(query).stream()
         .filter(sample -> isNamed(input, name, sample))
-        .filter(
-            sample ->
-                isJoined
-                    ? joined.contains(samples.joined(sample))
-                    : samples.voter(sample).equals(voter))
+        .filter(sample ->
+            isJoined
+                ? joined.contains(samples.joined(sample))
+                : samples.voter(sample).equals(voter))
         .toList();
   }
 

@@ -139,19 +139,18 @@ final class SimulatedSeries {
     different.addAll(wanted.keySet());
     different.removeIf(labels -> Objects.equals(now.get(labels), wanted.get(labels)));
     return different.stream()
-        .map(
-            labels -> {
-              Map<Labels, Sample> samples = new LinkedHashMap<>();
-              ofOrigin(origin).forEach(sample -> samples.put(sample.labels(), sample));
-              if (wanted.containsKey(labels)) {
-                samples.put(labels, Sample.of(labels, wanted.get(labels)));
-              } else {
-                samples.remove(labels);
-              }
-              SimulatedSeries copy = copy();
-              copy.samplesByOrigin.put(origin, List.copyOf(samples.values()));
-              return copy;
-            })
+        .map(labels -> {
+          Map<Labels, Sample> samples = new LinkedHashMap<>();
+          ofOrigin(origin).forEach(sample -> samples.put(sample.labels(), sample));
+          if (wanted.containsKey(labels)) {
+            samples.put(labels, Sample.of(labels, wanted.get(labels)));
+          } else {
+            samples.remove(labels);
+          }
+          SimulatedSeries copy = copy();
+          copy.samplesByOrigin.put(origin, List.copyOf(samples.values()));
+          return copy;
+        })
         .toList();
   }
 }

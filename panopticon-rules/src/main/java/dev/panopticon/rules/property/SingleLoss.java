@@ -38,10 +38,9 @@ final class SingleLoss {
   private static Change[] down(Recording recording, String host) {
     return Answers.samples(recording.snapshot(), recording.cluster().queries())
         .map(Sample::labels)
-        .filter(
-            labels ->
-                labels.metric().equals("up")
-                    && Voters.host(labels, recording.cluster().hostLabel()).equals(host))
+        .filter(labels ->
+            labels.metric().equals("up")
+                && Voters.host(labels, recording.cluster().hostLabel()).equals(host))
         .distinct()
         .map(labels -> WhatIf.with(Sample.of(labels, 0)))
         .toArray(Change[]::new);
@@ -55,7 +54,8 @@ final class SingleLoss {
           without %s, it is %s
 
           its explanation:
-          %s"""
+          %s\
+          """
               .formatted(subject, host, rating.word(), status.explain()));
     }
   }

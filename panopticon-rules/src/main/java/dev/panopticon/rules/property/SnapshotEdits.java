@@ -58,10 +58,9 @@ final class SnapshotEdits {
     Map<Query, Answer> answers = new LinkedHashMap<>(without.answers());
     check
         .of(voter, values, 0, "")
-        .forEach(
-            (query, said) ->
-                answers.computeIfPresent(
-                    query, (key, answer) -> changed(answer, samples -> samples.addAll(said))));
+        .forEach((query, said) ->
+            answers.computeIfPresent(
+                query, (key, answer) -> changed(answer, samples -> samples.addAll(said))));
     return new Snapshot(snapshot.at(), answers);
   }
 
@@ -108,15 +107,14 @@ final class SnapshotEdits {
     StringBuilder text = new StringBuilder();
     snapshot
         .answers()
-        .forEach(
-            (query, answer) -> {
-              if (answer instanceof Answer.Failed failed) {
-                text.append("# %s failed: %s\n".formatted(query, failed.cause()));
-              } else if (answer instanceof Answer.Samples samples && size(answer) > 0) {
-                text.append("# ").append(query).append('\n');
-                samples.samples().forEach(sample -> text.append(sample).append('\n'));
-              }
-            });
+        .forEach((query, answer) -> {
+          if (answer instanceof Answer.Failed failed) {
+            text.append("# %s failed: %s\n".formatted(query, failed.cause()));
+          } else if (answer instanceof Answer.Samples samples && size(answer) > 0) {
+            text.append("# ").append(query).append('\n');
+            samples.samples().forEach(sample -> text.append(sample).append('\n'));
+          }
+        });
     return text.isEmpty() ? "# no samples\n" : text.toString();
   }
 }

@@ -142,14 +142,13 @@ final class SnapshotGenerator {
       voters.subList(others, voters.size()).forEach(voter -> vote(voter, most));
       voters
           .subList(0, others)
-          .forEach(
-              voter -> {
-                if (areHeard) {
-                  vote(voter, rest);
-                } else {
-                  silence(voter);
-                }
-              });
+          .forEach(voter -> {
+            if (areHeard) {
+              vote(voter, rest);
+            } else {
+              silence(voter);
+            }
+          });
     }
 
     /**

@@ -26,10 +26,8 @@ final class StatusComparison {
   static boolean isNoVoteWorse(ClusterStatus now, ClusterStatus than) {
     Map<String, CheckStatus> before = checks(than);
     return checks(now).entrySet().stream()
-        .allMatch(
-            check ->
-                isNoVoteWorse(
-                    check.getValue(), before.getOrDefault(check.getKey(), check.getValue())));
+        .allMatch(check ->
+            isNoVoteWorse(check.getValue(), before.getOrDefault(check.getKey(), check.getValue())));
   }
 
   private static boolean isNoVoteWorse(CheckStatus now, CheckStatus than) {
@@ -41,12 +39,11 @@ final class StatusComparison {
     Set<String> voters = new HashSet<>(votes.keySet());
     voters.addAll(before.keySet());
     return voters.stream()
-        .allMatch(
-            voter ->
-                isNotWorse(
-                    votes.getOrDefault(voter, Vote.SILENT),
-                    before.getOrDefault(voter, Vote.SILENT),
-                    now.check().silence()));
+        .allMatch(voter ->
+            isNotWorse(
+                votes.getOrDefault(voter, Vote.SILENT),
+                before.getOrDefault(voter, Vote.SILENT),
+                now.check().silence()));
   }
 
   private static Optional<Integer> expectedVoters(CheckStatus check) {
@@ -103,10 +100,9 @@ final class StatusComparison {
     Map<String, Rating> before = ratings(than);
     return ratings.keySet().stream()
         .filter(path -> isWanted.test(rating(ratings, path), rating(before, path)))
-        .map(
-            path ->
-                "%s becomes %s, was %s"
-                    .formatted(path, rating(ratings, path).word(), rating(before, path).word()))
+        .map(path ->
+            "%s becomes %s, was %s"
+                .formatted(path, rating(ratings, path).word(), rating(before, path).word()))
         .findFirst();
   }
 

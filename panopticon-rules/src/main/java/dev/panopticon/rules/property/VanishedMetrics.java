@@ -64,7 +64,8 @@ final class VanishedMetrics {
           """
           falsified: a metric that vanishes is not healthy
           %s
-          Look for 'or vector(0)', 'absent' and 'voters: 0'. If a working system may lack a metric, pass its name as a further argument."""
+          Look for 'or vector(0)', 'absent' and 'voters: 0'. If a working system may lack a metric, pass its name as a further argument.\
+          """
               .formatted(String.join("\n", unnoticed)));
     }
   }
@@ -106,21 +107,19 @@ final class VanishedMetrics {
     asked.addAll(renamed.values());
     Snapshot changed = source.fetch(asked);
     Map<Query, Answer> answers = new LinkedHashMap<>(healthy.answers());
-    renamed.forEach(
-        (query, other) -> {
-          if (changed.answer(other) instanceof Answer.Failed failed) {
-            throw new IllegalArgumentException(
-                "the source cannot run %s without %s (%s): use a rule test with 'series'"
-                    .formatted(query, metric, failed.cause()));
-          }
-          answers.put(query, changed.answer(other));
-        });
+    renamed.forEach((query, other) -> {
+      if (changed.answer(other) instanceof Answer.Failed failed) {
+        throw new IllegalArgumentException(
+            "the source cannot run %s without %s (%s): use a rule test with 'series'"
+                .formatted(query, metric, failed.cause()));
+      }
+      answers.put(query, changed.answer(other));
+    });
     return healthy.with(answers);
   }
 
   private static String rename(ParsedQuery query, String metric) {
-    return query.withSelectors(
-        selector ->
-            selector.isOf(metric) ? query.renamed(selector, NO_METRIC) : query.text(selector));
+    return query.withSelectors(selector ->
+        selector.isOf(metric) ? query.renamed(selector, NO_METRIC) : query.text(selector));
   }
 }

@@ -196,16 +196,15 @@ final class ChangeReader {
                 cluster,
                 changed.unchanged(cluster),
                 scenario.snapshot());
-    stated.forEach(
-        (key, statement) -> {
-          if (!traffic.steps().lastEntry().getValue().isEffective(statement)) {
-            problems.add(
-                Code.TEST_SERIES,
-                key.place(),
-                "'%s' has no requests, so this changes nothing: add a rate, such as '20 a second'"
-                    .formatted(key.text()));
-          }
-        });
+    stated.forEach((key, statement) -> {
+      if (!traffic.steps().lastEntry().getValue().isEffective(statement)) {
+        problems.add(
+            Code.TEST_SERIES,
+            key.place(),
+            "'%s' has no requests, so this changes nothing: add a rate, such as '20 a second'"
+                .formatted(key.text()));
+      }
+    });
     for (Entry entry : entries) {
       cluster
           .component(TrafficReader.component(entry))
@@ -543,11 +542,10 @@ final class ChangeReader {
     private static Change ofSamples(Selector selector, UnaryOperator<Stream<Sample>> edit) {
       return before -> {
         Map<Query, Answer> answers = new LinkedHashMap<>(before.snapshot().answers());
-        answers.replaceAll(
-            (query, answer) ->
-                Answers.samples(answer).stream().anyMatch(one -> selector.matches(one.labels()))
-                    ? Answers.edited(answer, edit)
-                    : answer);
+        answers.replaceAll((query, answer) ->
+            Answers.samples(answer).stream().anyMatch(one -> selector.matches(one.labels()))
+                ? Answers.edited(answer, edit)
+                : answer);
         return before.withSnapshot(before.snapshot().with(answers));
       };
     }

@@ -101,12 +101,11 @@ final class CopiedSeries {
           found.computeIfAbsent(sample.labels(), first -> new Sample[length])[i] = sample;
         }
       }
-      found.forEach(
-          (labels, samples) -> {
-            if (selector.isTimed() || !points.containsKey(labels)) {
-              points.put(labels, points(samples));
-            }
-          });
+      found.forEach((labels, samples) -> {
+        if (selector.isTimed() || !points.containsKey(labels)) {
+          points.put(labels, points(samples));
+        }
+      });
       bySelector.put(selector, found.keySet());
     }
   }

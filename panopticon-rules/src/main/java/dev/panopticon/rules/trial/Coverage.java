@@ -125,19 +125,18 @@ public record Coverage(List<Goal> goals) {
     Map<Path, List<Goal>> byRules =
         goals.stream()
             .collect(Collectors.groupingBy(Goal::rules, LinkedHashMap::new, Collectors.toList()));
-    byRules.forEach(
-        (rules, ofRules) -> {
-          List<String> counts = new ArrayList<>();
-          for (Kind kind : Kind.values()) {
-            List<Goal> ofKind = ofRules.stream().filter(g -> g.kind() == kind).toList();
-            long reached = ofKind.stream().filter(Goal::isReached).count();
-            counts.add("%d of %d %ss".formatted(reached, ofKind.size(), kind.word()));
-          }
-          text.append("%s: tests reach %s\n".formatted(rules, String.join(", ", counts)));
-          ofRules.stream()
-              .filter(goal -> !goal.isReached())
-              .forEach(goal -> text.append("  not reached: ").append(goal).append('\n'));
-        });
+    byRules.forEach((rules, ofRules) -> {
+      List<String> counts = new ArrayList<>();
+      for (Kind kind : Kind.values()) {
+        List<Goal> ofKind = ofRules.stream().filter(g -> g.kind() == kind).toList();
+        long reached = ofKind.stream().filter(Goal::isReached).count();
+        counts.add("%d of %d %ss".formatted(reached, ofKind.size(), kind.word()));
+      }
+      text.append("%s: tests reach %s\n".formatted(rules, String.join(", ", counts)));
+      ofRules.stream()
+          .filter(goal -> !goal.isReached())
+          .forEach(goal -> text.append("  not reached: ").append(goal).append('\n'));
+    });
     return text.toString();
   }
 
@@ -305,16 +304,15 @@ public record Coverage(List<Goal> goals) {
     }
 
     private Condition recording(Condition condition, String where, String otherwise) {
-      return condition.withTest(
-          row -> {
-            Truth truth = condition.of(row);
-            switch (truth) {
-              case HOLDS -> reached.add(where);
-              case FAILS -> reached.add(otherwise);
-              case UNDEFINED -> {}
-            }
-            return truth;
-          });
+      return condition.withTest(row -> {
+        Truth truth = condition.of(row);
+        switch (truth) {
+          case HOLDS -> reached.add(where);
+          case FAILS -> reached.add(otherwise);
+          case UNDEFINED -> {}
+        }
+        return truth;
+      });
     }
   }
 }

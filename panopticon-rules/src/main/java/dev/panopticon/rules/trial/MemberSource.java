@@ -33,11 +33,10 @@ record MemberSource(
   public Snapshot fetch(Collection<Query> queries) {
     Snapshot snapshot = samples.fetch(queries);
     Map<Query, Answer> all = new LinkedHashMap<>(snapshot.answers());
-    all.replaceAll(
-        (query, answer) ->
-            answer instanceof Answer.Failed || Queries.plain(query).isEmpty()
-                ? given(query).orElse(answer)
-                : answer);
+    all.replaceAll((query, answer) ->
+        answer instanceof Answer.Failed || Queries.plain(query).isEmpty()
+            ? given(query).orElse(answer)
+            : answer);
     return snapshot.with(all);
   }
 

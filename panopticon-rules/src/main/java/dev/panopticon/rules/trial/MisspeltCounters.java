@@ -32,14 +32,12 @@ final class MisspeltCounters {
     }
     return component.checks().stream()
         .filter(check -> RequestQueries.rule(check).isPresent())
-        .flatMap(
-            check ->
-                selectors(check)
-                    .flatMap(selector -> hint(selector, counters).stream())
-                    .map(
-                        hint ->
-                            "this traffic would not reach '%s/%s', which misses its counter in the samples; %s"
-                                .formatted(component.id(), check.id(), hint)))
+        .flatMap(check ->
+            selectors(check)
+                .flatMap(selector -> hint(selector, counters).stream())
+                .map(hint ->
+                    "this traffic would not reach '%s/%s', which misses its counter in the samples; %s"
+                        .formatted(component.id(), check.id(), hint)))
         .findFirst();
   }
 
@@ -57,10 +55,8 @@ final class MisspeltCounters {
   private static Optional<String> hint(Selector selector, List<Labels> counters) {
     String metric = selector.name().orElse("");
     return NearMisses.ofMetric(selector, counters)
-        .or(
-            () ->
-                NearMisses.ofValue(
-                    selector,
-                    counters.stream().filter(one -> one.metric().equals(metric)).toList()));
+        .or(() ->
+            NearMisses.ofValue(
+                selector, counters.stream().filter(one -> one.metric().equals(metric)).toList()));
   }
 }

@@ -49,9 +49,8 @@ final class MutatedRules {
     this.components = cluster.components();
     this.weighsEvidence =
         components.stream()
-            .anyMatch(
-                one ->
-                    one.representsMachines() || one.checks().stream().anyMatch(Check::isSymptom));
+            .anyMatch(one ->
+                one.representsMachines() || one.checks().stream().anyMatch(Check::isSymptom));
     this.tests = tests.stream().map(test -> new ObservedTest(test, cluster)).toList();
     for (Component component : components) {
       Set<String> others = Components.needs(component);
@@ -89,16 +88,14 @@ final class MutatedRules {
             sights.stream().flatMap(Sight::near),
             sights.stream().flatMap(sight -> sight.far(test -> looksAt(test, affected))))
         .filter(done::add)
-        .filter(
-            test ->
-                changed.checks().stream()
-                    .allMatch(check -> test.test().canAnswerInstead(check.before(), check.after())))
-        .filter(
-            test -> {
-              runs++;
-              Cluster part = part(test, changed, affected);
-              return test.test().notices(part, snapshots(test, alone.values()));
-            })
+        .filter(test ->
+            changed.checks().stream()
+                .allMatch(check -> test.test().canAnswerInstead(check.before(), check.after())))
+        .filter(test -> {
+          runs++;
+          Cluster part = part(test, changed, affected);
+          return test.test().notices(part, snapshots(test, alone.values()));
+        })
         .findFirst()
         .map(ObservedTest::test);
   }
@@ -135,10 +132,9 @@ final class MutatedRules {
     Stream<ObservedTest> far(Predicate<ObservedTest> looksAtChange) {
       return isRatedOtherwise || isExplained
           ? tests.stream()
-              .filter(
-                  test ->
-                      (isExplained && test.readsExplanations())
-                          || (isRatedOtherwise && looksAtChange.test(test)))
+              .filter(test ->
+                  (isExplained && test.readsExplanations())
+                      || (isRatedOtherwise && looksAtChange.test(test)))
           : Stream.empty();
     }
   }
@@ -180,10 +176,9 @@ final class MutatedRules {
         isHeldOtherwise
             || isOtherEvidence
             || IntStream.range(0, before.size())
-                .anyMatch(
-                    i ->
-                        before.get(i).rating() != after.get(i).rating()
-                            || before.get(i).evidence() != after.get(i).evidence());
+                .anyMatch(i ->
+                    before.get(i).rating() != after.get(i).rating()
+                        || before.get(i).evidence() != after.get(i).evidence());
     return new Sight(
         check.path(),
         tests,
@@ -199,14 +194,9 @@ final class MutatedRules {
   private static List<List<Object>> votes(List<CheckStatus> statuses) {
     return statuses.stream()
         .flatMap(status -> status.voters().stream())
-        .map(
-            voter ->
-                List.<Object>of(
-                    voter.voter(),
-                    voter.vote(),
-                    voter.rating(),
-                    voter.isIdle(),
-                    voter.provesFault()))
+        .map(voter ->
+            List.<Object>of(
+                voter.voter(), voter.vote(), voter.rating(), voter.isIdle(), voter.provesFault()))
         .toList();
   }
 

@@ -116,14 +116,13 @@ final class MutationFinder {
   private static List<Mutation> mutations(
       List<String> keys, Scalar query, List<QueryMutants.Changed> changes) {
     return changes.stream()
-        .map(
-            one ->
-                new Mutation(
-                    keys,
-                    one.text(),
-                    query.place(one.start(), one.length()),
-                    one.before(),
-                    one.after()))
+        .map(one ->
+            new Mutation(
+                keys,
+                one.text(),
+                query.place(one.start(), one.length()),
+                one.before(),
+                one.after()))
         .toList();
   }
 

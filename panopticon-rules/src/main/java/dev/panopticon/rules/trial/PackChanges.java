@@ -229,9 +229,8 @@ final class PackChanges {
             .flatMap(step -> step.ratings().stream())
             .filter(rating -> rating.word().equals(Rating.UNKNOWN.word()))
             .map(Expectation.PathRating::path)
-            .anyMatch(
-                path ->
-                    path.equals(Expectation.CLUSTER) || (one.path() + "/").startsWith(path + "/"));
+            .anyMatch(path ->
+                path.equals(Expectation.CLUSTER) || (one.path() + "/").startsWith(path + "/"));
   }
 
   private static Stream<CheckStatus> measured(PackCheck one, ClusterStatus status) {

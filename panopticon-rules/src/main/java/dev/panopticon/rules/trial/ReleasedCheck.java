@@ -36,11 +36,10 @@ record ReleasedCheck(boolean isOriginal, List<String> queries, List<String> orig
   static Optional<ReleasedCheck> of(Place place, String id) {
     return ShippedPacks.nameOf(place.source())
         .flatMap(name -> PackHistory.of(name.replace(".yaml", "")))
-        .map(
-            pack ->
-                pack.check(id)
-                    .map(check -> KNOWN.get(check, key -> across(pack.releases(), key)))
-                    .orElse(UNRELEASED));
+        .map(pack ->
+            pack.check(id)
+                .map(check -> KNOWN.get(check, key -> across(pack.releases(), key)))
+                .orElse(UNRELEASED));
   }
 
   private static ReleasedCheck across(List<Integer> releases, CheckHistory check) {

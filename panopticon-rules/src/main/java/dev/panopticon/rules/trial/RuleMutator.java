@@ -133,10 +133,9 @@ final class RuleMutator {
       ParameterValues.addWords(without(original.root(), ELSEWHERE_IN_CLUSTER), named);
       components
           .values()
-          .forEach(
-              component ->
-                  ParameterValues.addWords(
-                      without(component.source().map(), INHERITED_BY_CHECKS), named));
+          .forEach(component ->
+              ParameterValues.addWords(
+                  without(component.source().map(), INHERITED_BY_CHECKS), named));
     }
     return !named.contains(name);
   }
@@ -207,12 +206,11 @@ final class RuleMutator {
     before
         .parameters()
         .values()
-        .forEach(
-            (name, value) -> {
-              if (!value.equals(values.get(name))) {
-                names.add(name);
-              }
-            });
+        .forEach((name, value) -> {
+          if (!value.equals(values.get(name))) {
+            names.add(name);
+          }
+        });
     return names;
   }
 

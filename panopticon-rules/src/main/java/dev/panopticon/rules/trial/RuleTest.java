@@ -243,12 +243,11 @@ public final class RuleTest {
     }
     Map<Query, Answer> answers = new LinkedHashMap<>();
     Cluster found =
-        cluster.discover(
-            queries -> {
-              Snapshot part = setup.rules().members().orElseThrow().fetch(queries);
-              answers.putAll(part.answers());
-              return part;
-            });
+        cluster.discover(queries -> {
+          Snapshot part = setup.rules().members().orElseThrow().fetch(queries);
+          answers.putAll(part.answers());
+          return part;
+        });
     answers.putAll(own.answers());
     answers.putAll(steps.get(0).samples().snapshot(found).answers());
     return own.with(answers);

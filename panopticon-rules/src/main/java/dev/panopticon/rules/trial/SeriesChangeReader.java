@@ -104,9 +104,8 @@ final class SeriesChangeReader {
     }
     requireRead(entry.key());
     ChangeReader.value(entry.value(), problems)
-        .ifPresent(
-            value ->
-                series = series.with(labels).with(labels::equals, from, new Point.Value(value)));
+        .ifPresent(value ->
+            series = series.with(labels).with(labels::equals, from, new Point.Value(value)));
   }
 
   /** Reports a misspelt metric, and a new series that lacks a label of the queries. */

@@ -155,15 +155,14 @@ final class SeriesReader {
       List<Point> points = points(entry, problems);
       List<Labels> selected = selected(entry.name(), inherited);
       selected.forEach(labels -> series.put(labels, points));
-      earlier.forEach(
-          (key, own) -> {
-            if (!own.isEmpty() && selected.containsAll(own)) {
-              problems.add(
-                  Code.TEST_SAMPLES,
-                  entry.key().place(),
-                  "this replaces all values of '%s': write the wider key first".formatted(key));
-            }
-          });
+      earlier.forEach((key, own) -> {
+        if (!own.isEmpty() && selected.containsAll(own)) {
+          problems.add(
+              Code.TEST_SAMPLES,
+              entry.key().place(),
+              "this replaces all values of '%s': write the wider key first".formatted(key));
+        }
+      });
       earlier.put(entry.name(), selected);
       if (selected.isEmpty()) {
         try {
@@ -202,10 +201,9 @@ final class SeriesReader {
             + " with 'stale' or '_' if the series is meant to stop";
     String time = Durations.printSetting(Duration.between(all.start(), rated));
     return all.labels().stream()
-        .flatMap(
-            series ->
-                all.stopsBefore(series, rated).stream()
-                    .map(end -> message.formatted(series, Durations.printSetting(end), time)));
+        .flatMap(series ->
+            all.stopsBefore(series, rated).stream()
+                .map(end -> message.formatted(series, Durations.printSetting(end), time)));
   }
 
   static List<Labels> selected(String selector, Collection<Labels> series) {
@@ -264,11 +262,10 @@ final class SeriesReader {
   private static Duration lastStep(MappingReader test) {
     return test.node("steps").orElse(null) instanceof Sequence steps
         ? steps.items().stream()
-            .flatMap(
-                step ->
-                    step instanceof Mapping keys
-                        ? Durations.parse(keys.text("at").strip()).stream()
-                        : Stream.empty())
+            .flatMap(step ->
+                step instanceof Mapping keys
+                    ? Durations.parse(keys.text("at").strip()).stream()
+                    : Stream.empty())
             .max(Duration::compareTo)
             .orElse(Duration.ZERO)
         : Duration.ZERO;

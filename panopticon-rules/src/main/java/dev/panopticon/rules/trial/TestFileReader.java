@@ -372,12 +372,11 @@ final class TestFileReader {
     if (keys.has("steps")) {
       ExpectationReader.KEYS.stream()
           .filter(keys::has)
-          .forEach(
-              key ->
-                  keys.report(
-                      Code.CONFLICT,
-                      key,
-                      "in a test with 'steps', write the expectations inside the steps"));
+          .forEach(key ->
+              keys.report(
+                  Code.CONFLICT,
+                  key,
+                  "in a test with 'steps', write the expectations inside the steps"));
       steps.addAll(new StepReader(rules, changed, found).read(keys));
     } else {
       steps.add(new Step("", changed, whole));

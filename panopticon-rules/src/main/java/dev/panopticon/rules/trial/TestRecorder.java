@@ -114,14 +114,12 @@ final class TestRecorder {
 
   private List<Component> components(Cluster cluster) {
     return only.ids().stream()
-        .map(
-            id ->
-                cluster
-                    .component(id)
-                    .orElseThrow(
-                        () ->
-                            new IllegalArgumentException(
-                                "the rules have no component '%s' at %s".formatted(id, to))))
+        .map(id ->
+            cluster
+                .component(id)
+                .orElseThrow(() ->
+                    new IllegalArgumentException(
+                        "the rules have no component '%s' at %s".formatted(id, to))))
         .toList();
   }
 
@@ -166,12 +164,11 @@ final class TestRecorder {
     Instant end = times.get(times.size() - 1);
     Set<Labels> ofDiscovery = new HashSet<>();
     Cluster found =
-        rules.discover(
-            queries -> {
-              Set<Labels> read = copy.readBy(queries);
-              ofDiscovery.addAll(read);
-              return copy.only(read).fetch(queries, end);
-            });
+        rules.discover(queries -> {
+          Set<Labels> read = copy.readBy(queries);
+          ofDiscovery.addAll(read);
+          return copy.only(read).fetch(queries, end);
+        });
     Cluster tested = only.in(found);
     List<Query> ofChecks =
         queries(components(found).stream().flatMap(one -> one.checks().stream()).toList());
@@ -226,12 +223,10 @@ final class TestRecorder {
     for (String id : only.ids()) {
       cluster
           .component(id)
-          .ifPresent(
-              one -> {
-                shape.add(one.checks().stream().map(Check::fingerprint).toList());
-                shape.add(
-                    one.dependencies().stream().filter(on -> only.contains(on.on())).toList());
-              });
+          .ifPresent(one -> {
+            shape.add(one.checks().stream().map(Check::fingerprint).toList());
+            shape.add(one.dependencies().stream().filter(on -> only.contains(on.on())).toList());
+          });
     }
     return shape;
   }

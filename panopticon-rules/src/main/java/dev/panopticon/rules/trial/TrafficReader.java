@@ -194,9 +194,8 @@ record TrafficReader(Cluster cluster, List<Sample> samples, Problems problems) {
   private static boolean leavesOut(RequestQueries check, String label, String value) {
     List<Labels> series = List.of(Labels.none().with(label, value));
     return QueryFacts.of(check.counter()).selectors().stream()
-        .allMatch(
-            selector ->
-                NearMisses.unmet(selector, series).anyMatch(one -> one.label().equals(label)));
+        .allMatch(selector ->
+            NearMisses.unmet(selector, series).anyMatch(one -> one.label().equals(label)));
   }
 
   /**

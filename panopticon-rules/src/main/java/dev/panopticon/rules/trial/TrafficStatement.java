@@ -72,10 +72,8 @@ record TrafficStatement(
     return CODE.matcher(text.replaceAll("\\s+", " "))
         .results()
         .findFirst()
-        .map(
-            code ->
-                new FailureCode(
-                    Objects.toString(code.group(1), ""), String.valueOf(code.group(2))));
+        .map(code ->
+            new FailureCode(Objects.toString(code.group(1), ""), String.valueOf(code.group(2))));
   }
 
   private static Optional<Map.Entry<Fact, Double>> fact(String part) {

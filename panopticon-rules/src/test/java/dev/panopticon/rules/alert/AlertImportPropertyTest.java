@@ -176,10 +176,8 @@ class AlertImportPropertyTest {
           check.voters().by().stream().map(label -> label.replace("host", "instance")).toList();
       if (all.isEmpty()
           || all.stream()
-              .anyMatch(
-                  one ->
-                      Double.isNaN(one.value())
-                          || !one.labels().asMap().keySet().containsAll(by))) {
+              .anyMatch(one ->
+                  Double.isNaN(one.value()) || !one.labels().asMap().keySet().containsAll(by))) {
         return true;
       }
     }

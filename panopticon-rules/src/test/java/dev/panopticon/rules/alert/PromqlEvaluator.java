@@ -130,11 +130,8 @@ final class PromqlEvaluator {
         Map<Labels, List<Double>> groups = new LinkedHashMap<>();
         argument
             .values()
-            .forEach(
-                (labels, value) ->
-                    groups
-                        .computeIfAbsent(group(call, labels), key -> new ArrayList<>())
-                        .add(value));
+            .forEach((labels, value) ->
+                groups.computeIfAbsent(group(call, labels), key -> new ArrayList<>()).add(value));
         groups.forEach((labels, group) -> values.put(labels, aggregate(call.name(), group)));
       }
     }
@@ -194,57 +191,53 @@ final class PromqlEvaluator {
       Result vector = left.isScalar() ? right : left;
       vector
           .values()
-          .forEach(
-              (labels, value) -> {
-                double one = left.isScalar() ? left.number() : value;
-                double other = right.isScalar() ? right.number() : value;
-                double result = compute(one, binary.operator(), other);
-                if (!isFilter) {
-                  put(nameless(labels), result, values);
-                } else if (result == 1) {
-                  put(labels, value, values);
-                }
-              });
+          .forEach((labels, value) -> {
+            double one = left.isScalar() ? left.number() : value;
+            double other = right.isScalar() ? right.number() : value;
+            double result = compute(one, binary.operator(), other);
+            if (!isFilter) {
+              put(nameless(labels), result, values);
+            } else if (result == 1) {
+              put(labels, value, values);
+            }
+          });
       return new Result(false, values);
     }
     boolean isManyToOne = binary.matching().size() == 2;
     Map<Labels, Double> ones = new LinkedHashMap<>();
     right.values().forEach((labels, value) -> put(key(binary, labels), value, ones));
     left.values()
-        .forEach(
-            (labels, value) -> {
-              Double other = ones.get(key(binary, labels));
-              if (other != null) {
-                double result = compute(value, binary.operator(), other);
-                boolean isWhole = isManyToOne || binary.matching().isEmpty();
-                Labels many = isFilter ? labels : nameless(labels);
-                Labels kept = isWhole ? many : key(binary, labels);
-                if (!isFilter || result == 1) {
-                  put(kept, isFilter ? value : result, values);
-                }
-              }
-            });
+        .forEach((labels, value) -> {
+          Double other = ones.get(key(binary, labels));
+          if (other != null) {
+            double result = compute(value, binary.operator(), other);
+            boolean isWhole = isManyToOne || binary.matching().isEmpty();
+            Labels many = isFilter ? labels : nameless(labels);
+            Labels kept = isWhole ? many : key(binary, labels);
+            if (!isFilter || result == 1) {
+              put(kept, isFilter ? value : result, values);
+            }
+          }
+        });
     return new Result(false, values);
   }
 
   private static Result sets(Binary binary, Map<Labels, Double> left, Map<Labels, Double> right) {
     List<Labels> others = right.keySet().stream().map(labels -> key(binary, labels)).toList();
     Map<Labels, Double> values = new LinkedHashMap<>();
-    left.forEach(
-        (labels, value) -> {
-          boolean isInBoth = others.contains(key(binary, labels));
-          if (binary.operator().equals("or") || isInBoth == binary.operator().equals("and")) {
-            values.put(labels, value);
-          }
-        });
+    left.forEach((labels, value) -> {
+      boolean isInBoth = others.contains(key(binary, labels));
+      if (binary.operator().equals("or") || isInBoth == binary.operator().equals("and")) {
+        values.put(labels, value);
+      }
+    });
     if (binary.operator().equals("or")) {
       List<Labels> mine = left.keySet().stream().map(labels -> key(binary, labels)).toList();
-      right.forEach(
-          (labels, value) -> {
-            if (!mine.contains(key(binary, labels))) {
-              values.put(labels, value);
-            }
-          });
+      right.forEach((labels, value) -> {
+        if (!mine.contains(key(binary, labels))) {
+          values.put(labels, value);
+        }
+      });
     }
     return new Result(false, values);
   }

@@ -58,9 +58,8 @@ record AlertTimeline(List<Set<String>> steps) {
         new StringBuilder(
             "rule_files: %s\ngroup_eval_order: %s\nevaluation_interval: 15s\ntests:\n- interval: 15s\n  input_series:\n"
                 .formatted(names, order));
-    input.forEach(
-        (series, values) ->
-            test.append("  - { series: '%s', values: '%s' }\n".formatted(series, values)));
+    input.forEach((series, values) ->
+        test.append("  - { series: '%s', values: '%s' }\n".formatted(series, values)));
     test.append("  promql_expr_test:\n");
     for (int step = 0; step < steps; step++) {
       // The test expects nothing, so promtool prints the result of each step.

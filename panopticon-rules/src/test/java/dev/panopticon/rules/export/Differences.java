@@ -242,10 +242,9 @@ final class Differences {
       String id = component.component().id();
       boolean hasDeadInstance =
           component.troubled().stream()
-              .anyMatch(
-                  one ->
-                      one.rating() == Rating.WARNING
-                          && (one.check().isUp() || one.check().exporter().isPresent()));
+              .anyMatch(one ->
+                  one.rating() == Rating.WARNING
+                      && (one.check().isUp() || one.check().exporter().isPresent()));
       if (hasDeadInstance
           && library.get(id) == Rating.WARNING
           && !component.component().dependencies().isEmpty()) {

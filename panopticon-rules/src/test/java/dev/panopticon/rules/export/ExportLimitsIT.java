@@ -114,11 +114,10 @@ class ExportLimitsIT {
     RuleExport large = export(250, 10, MIMIR);
 
     assertThat(large.warnings())
-        .anyMatch(
-            warning ->
-                warning.startsWith(
-                    "the files have %d rule groups, and Mimir takes 70"
-                        .formatted(AlertTimeline.groups(large.files().values()).size())));
+        .anyMatch(warning ->
+            warning.startsWith(
+                "the files have %d rule groups, and Mimir takes 70"
+                    .formatted(AlertTimeline.groups(large.files().values()).size())));
     assertThat(export(20, 10, MIMIR).warnings()).isEmpty();
   }
 

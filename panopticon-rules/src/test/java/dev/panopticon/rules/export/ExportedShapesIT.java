@@ -217,9 +217,8 @@ class ExportedShapesIT {
     RecordedVerdicts recorded = export(shapes, generation);
 
     assertThat(shapes)
-        .allSatisfy(
-            shape ->
-                assertThat(recorded.rating("check_rating", shape.id(), "works").word())
-                    .isEqualTo(shape.exported()));
+        .allSatisfy(shape ->
+            assertThat(recorded.rating("check_rating", shape.id(), "works").word())
+                .isEqualTo(shape.exported()));
   }
 }

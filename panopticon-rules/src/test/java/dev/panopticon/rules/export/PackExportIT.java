@@ -73,12 +73,11 @@ class PackExportIT {
     Map<String, Map<String, ?>> keys = new Yaml().load(Files.readString(pack));
     Map<String, String> values = new HashMap<>();
     keys.getOrDefault("parameters", Map.of())
-        .forEach(
-            (name, declared) -> {
-              if (declared instanceof Map<?, ?> about && !about.containsKey("default")) {
-                values.put(name, name.endsWith("_requests") ? "requests_total" : "3");
-              }
-            });
+        .forEach((name, declared) -> {
+          if (declared instanceof Map<?, ?> about && !about.containsKey("default")) {
+            values.put(name, name.endsWith("_requests") ? "requests_total" : "3");
+          }
+        });
     return values;
   }
 
@@ -101,11 +100,10 @@ class PackExportIT {
     Map<?, ?> given = (Map<?, ?>) keys.getOrDefault("answer", Map.of());
     return queries -> {
       Map<Query, Answer> answers = new HashMap<>(recorded.fetch(queries).answers());
-      answers.replaceAll(
-          (query, answer) ->
-              given.get(query.text()) instanceof String text
-                  ? Answer.of(SampleText.parse(text))
-                  : answer);
+      answers.replaceAll((query, answer) ->
+          given.get(query.text()) instanceof String text
+              ? Answer.of(SampleText.parse(text))
+              : answer);
       return new Snapshot(Instant.EPOCH, answers);
     };
   }
@@ -195,9 +193,8 @@ class PackExportIT {
     return tests.stream()
         .map(test -> test.snapshot(cluster))
         .filter(snapshot -> snapshot.answers().values().stream().noneMatch(PackExportIT::isOutage))
-        .filter(
-            snapshot ->
-                snapshot.answers().entrySet().stream().noneMatch(PackExportIT::isOfLostTraffic))
+        .filter(snapshot ->
+            snapshot.answers().entrySet().stream().noneMatch(PackExportIT::isOfLostTraffic))
         .map(PackExportIT::answered);
   }
 
@@ -264,9 +261,8 @@ class PackExportIT {
   private static Snapshot answered(Snapshot snapshot) {
     Map<Query, Answer> answers = new HashMap<>(snapshot.answers());
     answers.remove(Query.of("time()"));
-    answers.replaceAll(
-        (query, answer) ->
-            Answer.of(answer instanceof Answer.Samples found ? found.samples() : List.of()));
+    answers.replaceAll((query, answer) ->
+        Answer.of(answer instanceof Answer.Samples found ? found.samples() : List.of()));
     return new Snapshot(snapshot.at(), answers);
   }
 
@@ -274,19 +270,16 @@ class PackExportIT {
     List<Sample> samples = new ArrayList<>();
     snapshot
         .answers()
-        .forEach(
-            (query, answer) -> {
-              for (Sample sample : ((Answer.Samples) answer).samples()) {
-                samples.add(
-                    Sample.of(
-                        sample
-                            .labels()
-                            .with(
-                                Labels.NAME,
-                                standIns.getOrDefault(query, sample.labels().metric())),
-                        sample.value()));
-              }
-            });
+        .forEach((query, answer) -> {
+          for (Sample sample : ((Answer.Samples) answer).samples()) {
+            samples.add(
+                Sample.of(
+                    sample
+                        .labels()
+                        .with(Labels.NAME, standIns.getOrDefault(query, sample.labels().metric())),
+                    sample.value()));
+          }
+        });
     return samples;
   }
 

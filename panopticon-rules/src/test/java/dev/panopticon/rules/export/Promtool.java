@@ -57,20 +57,19 @@ record Promtool(Path folder, Generation generation) {
     StringBuilder test =
         new StringBuilder(
             """
-        rule_files: [rules.yml]
-        group_eval_order: %s
-        evaluation_interval: %ds
-        tests:
-        - interval: %<ds
-          input_series:
-        """
+            rule_files: [rules.yml]
+            group_eval_order: %s
+            evaluation_interval: %ds
+            tests:
+            - interval: %<ds
+              input_series:
+            """
                 .formatted(groups, seconds));
     series(steps, interval)
-        .forEach(
-            (labels, values) ->
-                test.append(
-                    "  - { series: %s, values: '%s' }\n"
-                        .formatted(Quoted.yaml(labels.toString()), String.join(" ", values))));
+        .forEach((labels, values) ->
+            test.append(
+                "  - { series: %s, values: '%s' }\n"
+                    .formatted(Quoted.yaml(labels.toString()), String.join(" ", values))));
     test.append("  promql_expr_test:\n");
     for (int step = 0; step < steps.size(); step++) {
       test.append(
@@ -116,11 +115,9 @@ record Promtool(Path folder, Generation generation) {
         SAMPLE
             .matcher(line)
             .results()
-            .flatMap(
-                got ->
-                    SampleText.parse(
-                        "%s{%s} %s\n".formatted(got.group(1), got.group(2), got.group(3)))
-                        .stream())
+            .flatMap(got ->
+                SampleText.parse("%s{%s} %s\n".formatted(got.group(1), got.group(2), got.group(3)))
+                    .stream())
             .toList());
   }
 

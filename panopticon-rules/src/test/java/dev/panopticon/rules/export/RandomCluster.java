@@ -67,18 +67,17 @@ final class RandomCluster {
     String dependencies =
         IntStream.range(0, index)
             .filter(other -> chance(35))
-            .mapToObj(
-                other ->
-                    "c"
-                        + other
-                        + ": "
-                        + pick(
-                            "hard",
-                            "warn",
-                            "soft",
-                            "none",
-                            "{ critical: unknown }",
-                            "{ warning: healthy, unknown: critical }"))
+            .mapToObj(other ->
+                "c"
+                    + other
+                    + ": "
+                    + pick(
+                        "hard",
+                        "warn",
+                        "soft",
+                        "none",
+                        "{ critical: unknown }",
+                        "{ warning: healthy, unknown: critical }"))
             .collect(Collectors.joining(", "));
     if (hasEvidence && index < 5 && chance(50)) {
       dependencies += (dependencies.isEmpty() ? "" : ", ") + "c5: " + pick("maybe", "none");
@@ -295,20 +294,19 @@ final class RandomCluster {
       String zone = instance.startsWith("n1") ? "east" : instance.startsWith("n") ? "west" : "";
       Labels up = Labels.of("up", "job", "j", "instance", instance, "zone", zone);
       series.add(up);
-      metrics.forEach(
-          (metric, part) -> {
-            Labels whole = up.with(Labels.NAME, metric);
-            for (String value : part.isEmpty() ? List.of("") : List.of("a", "b", "c")) {
-              Labels ofPart = part.isEmpty() ? whole : whole.with(part.split(",", -1)[0], value);
-              series.addAll(
-                  part.contains(",")
-                      ? List.of(ofPart.with("group", "x"), ofPart.with("group", "y"))
-                      : List.of(ofPart));
-            }
-            if (!part.isEmpty() && chance(trouble / 3)) {
-              series.add(whole);
-            }
-          });
+      metrics.forEach((metric, part) -> {
+        Labels whole = up.with(Labels.NAME, metric);
+        for (String value : part.isEmpty() ? List.of("") : List.of("a", "b", "c")) {
+          Labels ofPart = part.isEmpty() ? whole : whole.with(part.split(",", -1)[0], value);
+          series.addAll(
+              part.contains(",")
+                  ? List.of(ofPart.with("group", "x"), ofPart.with("group", "y"))
+                  : List.of(ofPart));
+        }
+        if (!part.isEmpty() && chance(trouble / 3)) {
+          series.add(whole);
+        }
+      });
     }
     series.removeIf(labels -> chance(trouble));
     return series;

@@ -92,11 +92,10 @@ class RandomExportIT {
     List<List<Sample>> steps = random.steps(24);
     // A critical first step would be unknown, because the store has just started.
     IntStream.of(0, 6, 11, 12, 13, 14, 15, 19, 20)
-        .forEach(
-            step ->
-                steps.set(
-                    step,
-                    Stream.concat(steps.get(step).stream(), random.replicas().stream()).toList()));
+        .forEach(step ->
+            steps.set(
+                step,
+                Stream.concat(steps.get(step).stream(), random.replicas().stream()).toList()));
 
     assertAgreement(seed, random, steps, ExportOptions.defaults());
   }

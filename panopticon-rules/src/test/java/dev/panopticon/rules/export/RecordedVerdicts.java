@@ -13,11 +13,10 @@ import java.util.stream.Stream;
 record RecordedVerdicts(List<Sample> samples) {
   private Stream<Sample> select(String metric, String component, String check) {
     return samples.stream()
-        .filter(
-            sample ->
-                sample.labels().metric().equals("panopticon:" + metric)
-                    && sample.labels().value("component").equals(component)
-                    && sample.labels().value("check").equals(check));
+        .filter(sample ->
+            sample.labels().metric().equals("panopticon:" + metric)
+                && sample.labels().value("component").equals(component)
+                && sample.labels().value("check").equals(check));
   }
 
   Rating rating(String metric, String component, String check) {

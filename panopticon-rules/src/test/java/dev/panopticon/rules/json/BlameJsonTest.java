@@ -66,14 +66,13 @@ class BlameJsonTest {
 
     assertThat(JsonMapper.shared().readTree(json).get("causes"))
         .singleElement()
-        .satisfies(
-            cause -> {
-              assertThat(cause.get("id").asString()).isEqualTo("redis");
-              assertThat(cause.get("kind").asString()).isEqualTo("component");
-              assertThat(cause.get("affected").toString()).isEqualTo("[\"shop\"]");
-              assertThat(cause.get("sentence").asString())
-                  .startsWith("No answer from the exporter of redis");
-            });
+        .satisfies(cause -> {
+          assertThat(cause.get("id").asString()).isEqualTo("redis");
+          assertThat(cause.get("kind").asString()).isEqualTo("component");
+          assertThat(cause.get("affected").toString()).isEqualTo("[\"shop\"]");
+          assertThat(cause.get("sentence").asString())
+              .startsWith("No answer from the exporter of redis");
+        });
   }
 
   @Test

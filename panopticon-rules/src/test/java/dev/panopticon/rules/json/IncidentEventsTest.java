@@ -195,10 +195,9 @@ class IncidentEventsTest {
     Panopticon refusing =
         Panopticon.of(RULES, queries -> snapshot())
             .onProblem(problem -> {})
-            .onIncident(
-                event -> {
-                  throw new IllegalStateException("the chat is down");
-                });
+            .onIncident(event -> {
+              throw new IllegalStateException("the chat is down");
+            });
     Round round;
     try (Watch watch = refusing.start()) {
       watch.awaitFirstRound(Polling.PATIENCE);

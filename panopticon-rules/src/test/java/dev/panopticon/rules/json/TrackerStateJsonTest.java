@@ -102,10 +102,8 @@ class TrackerStateJsonTest {
       Subject app = Subject.component("app");
       if (state.subjects().containsKey(app)
           && state.subjects().entrySet().stream()
-              .anyMatch(
-                  entry ->
-                      entry.getKey().equals(app)
-                          && !entry.getValue().standing().rating().isHealthy())
+              .anyMatch(entry ->
+                  entry.getKey().equals(app) && !entry.getValue().standing().rating().isHealthy())
           && random.nextInt(5) == 0) {
         disturbed = disturbed.acknowledged(app, "ann", "looking");
       }

@@ -173,14 +173,13 @@ class IncidentsTest {
   /** A server returns computed samples without a metric name. */
   private static Snapshot asFromAServer(Snapshot snapshot) {
     Map<Query, Answer> answers = new LinkedHashMap<>(snapshot.answers());
-    answers.replaceAll(
-        (query, answer) ->
-            query.text().contains("(")
-                ? Answer.of(
-                    IncidentDraft.samples(snapshot, query).stream()
-                        .map(one -> Sample.of(one.labels().with(Labels.NAME, ""), one.value()))
-                        .toList())
-                : answer);
+    answers.replaceAll((query, answer) ->
+        query.text().contains("(")
+            ? Answer.of(
+                IncidentDraft.samples(snapshot, query).stream()
+                    .map(one -> Sample.of(one.labels().with(Labels.NAME, ""), one.value()))
+                    .toList())
+            : answer);
     return snapshot.with(answers);
   }
 
@@ -236,11 +235,10 @@ class IncidentsTest {
         incidents().losing(0, 0).inCheck("relay/bounces").between("bounced", 50, 50);
 
     assertThat(generate(steered.arbitrary(), 4, 20).map(Shrinkable::value))
-        .allSatisfy(
-            incident -> {
-              assertThat(incident.values("relay/bounces")).hasSize(5).containsValue(0.25);
-              assertThat(incident.values("relay/bounces").values()).isSubsetOf(0.0, 0.25);
-            });
+        .allSatisfy(incident -> {
+          assertThat(incident.values("relay/bounces")).hasSize(5).containsValue(0.25);
+          assertThat(incident.values("relay/bounces").values()).isSubsetOf(0.0, 0.25);
+        });
   }
 
   @Test

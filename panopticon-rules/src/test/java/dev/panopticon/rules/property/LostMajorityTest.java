@@ -36,24 +36,21 @@ class LostMajorityTest {
   void check_quorum_passesWithOneClusterASize() {
     List<Integer> sizes = new ArrayList<>();
 
-    assertThatCode(
-            () ->
-                RuleProperties.checkLostMajority(
-                    "db",
-                    size -> {
-                      sizes.add(size);
-                      return cluster(size, Combination.quorum(), 1);
-                    }))
+    assertThatCode(() ->
+            RuleProperties.checkLostMajority(
+                "db",
+                size -> {
+                  sizes.add(size);
+                  return cluster(size, Combination.quorum(), 1);
+                }))
         .doesNotThrowAnyException();
     assertThat(sizes).containsExactly(3, 4, 5, 6, 7);
   }
 
   @Test
   void check_bestOfAll_isFalsifiedByTheSmallestLoss() {
-    assertThatThrownBy(
-            () ->
-                RuleProperties.checkLostMajority(
-                    "db", size -> cluster(size, Combination.best(), 1)))
+    assertThatThrownBy(() ->
+            RuleProperties.checkLostMajority("db", size -> cluster(size, Combination.best(), 1)))
         .isInstanceOf(AssertionError.class)
         .hasMessage(
             """
@@ -66,25 +63,22 @@ class LostMajorityTest {
 
   @Test
   void check_neverHealthy_isRefused() {
-    assertThatThrownBy(
-            () ->
-                RuleProperties.checkLostMajority(
-                    "db", size -> cluster(size, Combination.quorum(), Double.NaN)))
+    assertThatThrownBy(() ->
+            RuleProperties.checkLostMajority(
+                "db", size -> cluster(size, Combination.quorum(), Double.NaN)))
         .isInstanceOf(AssertionError.class)
         .hasMessageStartingWith("db is critical with all 3 hosts:");
   }
 
   @Test
   void check_wrongComponentOrSize_saysWhatToDo() {
-    assertThatThrownBy(
-            () ->
-                RuleProperties.checkLostMajority(
-                    "cache", size -> cluster(size, Combination.quorum(), 1)))
+    assertThatThrownBy(() ->
+            RuleProperties.checkLostMajority(
+                "cache", size -> cluster(size, Combination.quorum(), 1)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("the component must be one of [db], was cache");
-    assertThatThrownBy(
-            () ->
-                RuleProperties.checkLostMajority("db", size -> cluster(3, Combination.quorum(), 1)))
+    assertThatThrownBy(() ->
+            RuleProperties.checkLostMajority("db", size -> cluster(3, Combination.quorum(), 1)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(
             "the cluster of size 4 must expect 4 hosts in db, but expects 3: pass the size as a parameter of the rules");

@@ -69,10 +69,9 @@ class RulePropertiesTest {
   /** Returns what is said of an evaluation that errs, when this property alone is tried. */
   private static String told(RuleProperty property, Function<Snapshot, ClusterStatus> evaluation) {
     Throwable thrown =
-        catchThrowable(
-            () ->
-                RuleProperties.check(
-                    RIGHT, new RuleProperty.Evaluation(evaluation), List.of(property)));
+        catchThrowable(() ->
+            RuleProperties.check(
+                RIGHT, new RuleProperty.Evaluation(evaluation), List.of(property)));
     assertThat(thrown).isInstanceOf(AssertionError.class);
     return thrown.getMessage();
   }
@@ -189,13 +188,12 @@ class RulePropertiesTest {
                             .build())
                     .build()));
     RuleProperty.Evaluation lenient =
-        new RuleProperty.Evaluation(
-            snapshot ->
-                two.evaluate(
-                    snapshot.answer(other).equals(Answer.of())
-                        ? SnapshotEdits.with(
-                            snapshot, List.of(other), Answer.of(Sample.of(Labels.of("other"), 1)))
-                        : snapshot));
+        new RuleProperty.Evaluation(snapshot ->
+            two.evaluate(
+                snapshot.answer(other).equals(Answer.of())
+                    ? SnapshotEdits.with(
+                        snapshot, List.of(other), Answer.of(Sample.of(Labels.of("other"), 1)))
+                    : snapshot));
 
     assertThatThrownBy(() -> RuleProperties.check(two, lenient, List.of(RuleProperty.MISSING)))
         .isInstanceOf(AssertionError.class)

@@ -69,9 +69,8 @@ class SnapshotsTest {
 
   private static Stream<Sample> samples(Snapshot snapshot) {
     return snapshot.answers().values().stream()
-        .flatMap(
-            answer ->
-                answer instanceof Answer.Samples some ? some.samples().stream() : Stream.of());
+        .flatMap(answer ->
+            answer instanceof Answer.Samples some ? some.samples().stream() : Stream.of());
   }
 
   private static Map<String, Set<Rating>> ratings(Cluster cluster, List<Snapshot> snapshots) {
@@ -128,30 +127,26 @@ class SnapshotsTest {
     Map<String, Set<Double>> values = new TreeMap<>();
     for (Snapshot snapshot : MANY) {
       StatusComparison.checks(CLUSTER.evaluate(snapshot))
-          .forEach(
-              (path, check) ->
-                  check.voters().stream()
-                      .flatMap(voter -> voter.value().stream().boxed())
-                      .forEach(
-                          value ->
-                              values.computeIfAbsent(path, key -> new TreeSet<>()).add(value)));
+          .forEach((path, check) ->
+              check.voters().stream()
+                  .flatMap(voter -> voter.value().stream().boxed())
+                  .forEach(
+                      value -> values.computeIfAbsent(path, key -> new TreeSet<>()).add(value)));
     }
     Map<String, ExactBands> bands = RuleFiles.bands(RULES, Map.of());
 
     assertThat(bands).hasSizeGreaterThan(15);
     List<String> missed = new ArrayList<>();
-    bands.forEach(
-        (path, exact) ->
-            exact.bands().stream()
-                .filter(band -> band.rating().isPresent())
-                .filter(band -> Double.isFinite(band.from()))
-                .map(Band::from)
-                .forEach(
-                    edge ->
-                        Stream.of(edge, Math.nextDown(edge), Math.nextUp(edge))
-                            .filter(number -> exact.rating(number).isPresent())
-                            .filter(number -> !near(values.get(path), number))
-                            .forEach(number -> missed.add(path + " " + number))));
+    bands.forEach((path, exact) ->
+        exact.bands().stream()
+            .filter(band -> band.rating().isPresent())
+            .filter(band -> Double.isFinite(band.from()))
+            .map(Band::from)
+            .forEach(edge ->
+                Stream.of(edge, Math.nextDown(edge), Math.nextUp(edge))
+                    .filter(number -> exact.rating(number).isPresent())
+                    .filter(number -> !near(values.get(path), number))
+                    .forEach(number -> missed.add(path + " " + number))));
     assertThat(missed).isEmpty();
   }
 
@@ -184,9 +179,8 @@ class SnapshotsTest {
   }
 
   private static boolean occursCheck(Predicate<CheckStatus> wanted) {
-    return occurs(
-        snapshot ->
-            StatusComparison.checks(CLUSTER.evaluate(snapshot)).values().stream().anyMatch(wanted));
+    return occurs(snapshot ->
+        StatusComparison.checks(CLUSTER.evaluate(snapshot)).values().stream().anyMatch(wanted));
   }
 
   private static boolean occursVoter(Predicate<VoterStatus> wanted) {
@@ -208,13 +202,12 @@ class SnapshotsTest {
           .containsExactlyInAnyOrderElementsOf(CLUSTER.queries());
       snapshot
           .answers()
-          .forEach(
-              (query, answer) -> {
-                if (answer instanceof Answer.Samples some) {
-                  assertThat(some.samples())
-                      .allMatch(sample -> Selector.parse(query.text()).matches(sample.labels()));
-                }
-              });
+          .forEach((query, answer) -> {
+            if (answer instanceof Answer.Samples some) {
+              assertThat(some.samples())
+                  .allMatch(sample -> Selector.parse(query.text()).matches(sample.labels()));
+            }
+          });
     }
   }
 

@@ -69,9 +69,8 @@ record CheckOnSite(String name, RunningSite site, String component, CheckStatus 
     for (Component one : site.cluster().components()) {
       Component.Builder copy = Component.builder(one.id());
       one.checks().stream()
-          .filter(
-              other ->
-                  other.equals(check()) || Signs.readsTargets(other) || Signs.isLiveness(other))
+          .filter(other ->
+              other.equals(check()) || Signs.readsTargets(other) || Signs.isLiveness(other))
           .forEach(copy::check);
       components.add(copy.build());
     }
@@ -139,10 +138,9 @@ record CheckOnSite(String name, RunningSite site, String component, CheckStatus 
       for (CheckStatus check : isReached ? component.checks() : List.<CheckStatus>of()) {
         boolean runs =
             check.check().queries().stream()
-                .allMatch(
-                    query ->
-                        !test.statesResultOf(query)
-                            && (test.hasSeries() || Queries.plain(query).isPresent()));
+                .allMatch(query ->
+                    !test.statesResultOf(query)
+                        && (test.hasSeries() || Queries.plain(query).isPresent()));
         if (runs && !Signs.readsTargets(check.check()) && Signs.votes(check).silent() == 0) {
           String name = test.rules().getFileName() + " " + check.check().id();
           found.add(new CheckOnSite(name, site, component.component().id(), check));

@@ -63,16 +63,16 @@ class EvidenceTest {
   void run_steps_seeTimeAndAftermath() {
     load(
             """
-        aftermath:
-          steps:
-            - { at: 10s, set: { peers: 0, web_up: 0 }, root-causes: [store], recovering: [] }
-            - { at: 20s, set: { peers: 2 }, root-causes: [store], recovering: [store] }
-            - { at: 5m, root-causes: [web], recovering: [] }
-        an old fault:
-          steps:
-            - { at: 10s, set: { peers: 0, web_up: -1 }, root-causes: [store] }
-            - { at: 3m, set: { web_up: 0 }, root-causes: [web, store] }
-        """)
+            aftermath:
+              steps:
+                - { at: 10s, set: { peers: 0, web_up: 0 }, root-causes: [store], recovering: [] }
+                - { at: 20s, set: { peers: 2 }, root-causes: [store], recovering: [store] }
+                - { at: 5m, root-causes: [web], recovering: [] }
+            an old fault:
+              steps:
+                - { at: 10s, set: { peers: 0, web_up: -1 }, root-causes: [store] }
+                - { at: 3m, set: { web_up: 0 }, root-causes: [web, store] }
+            """)
         .stream()
         .forEach(RuleTest::verify);
   }

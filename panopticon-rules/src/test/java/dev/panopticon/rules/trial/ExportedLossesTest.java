@@ -158,19 +158,17 @@ class ExportedLossesTest {
             cluster.evaluate(one.site().last().withoutData("empty")).components()) {
           component
               .checks()
-              .forEach(
-                  check ->
-                      library.put(
-                          component.component().id() + "/" + check.check().id(), check.rating()));
+              .forEach(check ->
+                  library.put(
+                      component.component().id() + "/" + check.check().id(), check.rating()));
         }
         new MemoryRuler(MemoryRuler.export(one.site().test()))
             .evaluate(one.site().last().at())
-            .forEach(
-                (path, rating) -> {
-                  if (library.getOrDefault(path, Rating.UNKNOWN).isWorseThan(rating)) {
-                    better.add(path + " " + rating.word());
-                  }
-                });
+            .forEach((path, rating) -> {
+              if (library.getOrDefault(path, Rating.UNKNOWN).isWorseThan(rating)) {
+                better.add(path + " " + rating.word());
+              }
+            });
       }
     }
 

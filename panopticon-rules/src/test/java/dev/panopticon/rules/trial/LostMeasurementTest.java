@@ -51,22 +51,21 @@ class LostMeasurementTest {
   @Test
   void failingCheck_losesItsMeasurement_staysInItsIncident() {
     List<String> ended = new ArrayList<>();
-    FAILING.forEach(
-        (name, whole) -> {
-          CheckOnSite failing = whole.alone();
-          List<Round> measured = failing.play(Loss.NONE, ROUNDS);
-          for (Loss loss : losses(failing)) {
-            List<Round> rounds = failing.play(loss, ROUNDS);
-            Rating due = failing.severity(measured.get(0));
-            for (int i = 1; i < rounds.size(); i++) {
-              due = Rating.best(due, failing.severity(measured.get(i)));
-              if (due.isWorseThan(failing.severity(rounds.get(i)))) {
-                ended.add(name + ": " + loss.name());
-                break;
-              }
-            }
+    FAILING.forEach((name, whole) -> {
+      CheckOnSite failing = whole.alone();
+      List<Round> measured = failing.play(Loss.NONE, ROUNDS);
+      for (Loss loss : losses(failing)) {
+        List<Round> rounds = failing.play(loss, ROUNDS);
+        Rating due = failing.severity(measured.get(0));
+        for (int i = 1; i < rounds.size(); i++) {
+          due = Rating.best(due, failing.severity(measured.get(i)));
+          if (due.isWorseThan(failing.severity(rounds.get(i)))) {
+            ended.add(name + ": " + loss.name());
+            break;
           }
-        });
+        }
+      }
+    });
 
     assertThat(FAILING).hasSizeGreaterThan(TestSize.isQuick() ? 20 : 500);
     assertThat(ended).isEmpty();
@@ -75,19 +74,18 @@ class LostMeasurementTest {
   @Test
   void healthyCheck_losesItsMeasurement_isNoLongerSimplyHealthy() {
     List<String> unnoticed = new ArrayList<>();
-    HEALTHY.forEach(
-        (name, healthy) -> {
-          for (Loss loss : losses(healthy)) {
-            if (loss.length().equals(RunningSite.LONGEST)) {
-              List<Round> rounds = healthy.play(loss, FEW_ROUNDS);
-              ClusterStatus status = rounds.get(rounds.size() - 1).status();
-              if (status.rating().isHealthy()
-                  && status.unmeasured().equals(rounds.get(0).status().unmeasured())) {
-                unnoticed.add(name + ": " + loss.name());
-              }
-            }
+    HEALTHY.forEach((name, healthy) -> {
+      for (Loss loss : losses(healthy)) {
+        if (loss.length().equals(RunningSite.LONGEST)) {
+          List<Round> rounds = healthy.play(loss, FEW_ROUNDS);
+          ClusterStatus status = rounds.get(rounds.size() - 1).status();
+          if (status.rating().isHealthy()
+              && status.unmeasured().equals(rounds.get(0).status().unmeasured())) {
+            unnoticed.add(name + ": " + loss.name());
           }
-        });
+        }
+      }
+    });
 
     assertThat(HEALTHY).hasSizeGreaterThan(TestSize.isQuick() ? 20 : 500);
     assertThat(unnoticed).isEmpty();

@@ -150,12 +150,11 @@ class RecordedTestTest {
   @Test
   void seriesThatCannotBeRead_giveNoTest() {
     SampleSource failing =
-        new Past(
-            (queries, at) ->
-                new Snapshot(
-                    at,
-                    queries.stream()
-                        .collect(Collectors.toMap(one -> one, one -> Answer.failed("HTTP 503")))));
+        new Past((queries, at) ->
+            new Snapshot(
+                at,
+                queries.stream()
+                    .collect(Collectors.toMap(one -> one, one -> Answer.failed("HTTP 503")))));
 
     assertThatIOException()
         .isThrownBy(() -> record(failing, "queue", FROM, TO))

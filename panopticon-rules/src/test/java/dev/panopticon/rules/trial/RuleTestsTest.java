@@ -202,7 +202,8 @@ class RuleTestsTest {
               root cause: web is critical
                 critical: web/answers: 1 of 2 critical
                   a: 0, needs value == 1
-            explains: expected 'all is well', was not found""");
+            explains: expected 'all is well', was not found\
+            """);
   }
 
   @Test
@@ -221,7 +222,8 @@ class RuleTestsTest {
               answers is healthy: held at healthy because it has been critical since 1970-01-01T00:01:00Z and not yet for 2m: 2 of 2 critical (a: 0, b: 0, needs value == 1)
             at 1m: cluster: expected critical, was healthy
               healthy: pair
-              remark: web/answers: held at healthy because it has been critical since 1970-01-01T00:01:00Z and not yet for 2m""");
+              remark: web/answers: held at healthy because it has been critical since 1970-01-01T00:01:00Z and not yet for 2m\
+            """);
   }
 
   @Test
@@ -292,7 +294,8 @@ class RuleTestsTest {
         .isEqualTo(
             """
             at 1m: web/answers: expected critical, was healthy
-              held at healthy because it has been critical since 1970-01-01T00:01:00Z and not yet for 2m: 2 of 2 critical (a: 0, b: 0, needs value == 1)""");
+              held at healthy because it has been critical since 1970-01-01T00:01:00Z and not yet for 2m: 2 of 2 critical (a: 0, b: 0, needs value == 1)\
+            """);
   }
 
   @Test

@@ -122,16 +122,15 @@ record RunningSite(RuleTest test, Cluster cluster, Snapshot last) {
     Instant at = last.at().plus(passed);
     given
         .answers()
-        .forEach(
-            (query, answer) ->
-                answers.put(
-                    query,
-                    Answers.edited(
-                        answer,
-                        all ->
-                            all.filter(one -> isUp(one.labels()) || !isLost(one, loss))
-                                .map(one -> isLost(one, loss) ? Sample.of(one.labels(), 0) : one)
-                                .map(one -> query.isTimed() ? one.at(at) : one))));
+        .forEach((query, answer) ->
+            answers.put(
+                query,
+                Answers.edited(
+                    answer,
+                    all ->
+                        all.filter(one -> isUp(one.labels()) || !isLost(one, loss))
+                            .map(one -> isLost(one, loss) ? Sample.of(one.labels(), 0) : one)
+                            .map(one -> query.isTimed() ? one.at(at) : one))));
     return new Snapshot(at, answers, given.remarks(), given.replicas());
   }
 

@@ -117,12 +117,11 @@ class SeriesOfPacksTest {
       for (Path file : files.filter(one -> one.toString().endsWith(".yaml")).toList()) {
         Map<?, ?> pack = new Yaml().load(Files.readString(file));
         if (pack.get("checks") instanceof Map<?, ?> checks) {
-          checks.forEach(
-              (id, check) -> {
-                if (check instanceof Map<?, ?> keys && isComputed(keys)) {
-                  found.add(file.getFileName() + " " + id);
-                }
-              });
+          checks.forEach((id, check) -> {
+            if (check instanceof Map<?, ?> keys && isComputed(keys)) {
+              found.add(file.getFileName() + " " + id);
+            }
+          });
         }
       }
     }

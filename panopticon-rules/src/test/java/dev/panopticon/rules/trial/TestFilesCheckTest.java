@@ -28,7 +28,8 @@ class TestFilesCheckTest {
             tests.yaml:11:12: error: a test has no key 'expcet'; did you mean 'expect'? [PAN-004]
               11 |   wrong: { expcet: {} }
                  |            ^^^^^^
-              write `expect`""");
+              write `expect`\
+            """);
   }
 
   @Test
@@ -45,7 +46,8 @@ class TestFilesCheckTest {
             """
             tests.yaml:3:8: error: there are no samples at 'nowhere' [PAN-075]
               3 | given: nowhere
-                |        ^^^^^^^""");
+                |        ^^^^^^^\
+            """);
   }
 
   @ParameterizedTest
@@ -68,7 +70,8 @@ class TestFilesCheckTest {
             tests.yaml:10:22: error: write '%2$s', not '%1$s' [PAN-071]
               10 |   signs: { expect: { %1$s: healthy } }
                  |                      %3$s
-              write `%2$s`"""
+              write `%2$s`\
+            """
                 .formatted(written, meant, "^".repeat(written.length())));
   }
 
@@ -82,7 +85,8 @@ class TestFilesCheckTest {
             """
             tests.yaml:10:33: error: there is no voter 'a:2' in web/answers; known names: a, b [PAN-071]
               10 |   port: { expect: { web/answers/a:2: healthy } }
-                 |                                 ^^^""");
+                 |                                 ^^^\
+            """);
   }
 
   @Test
@@ -98,6 +102,7 @@ class TestFilesCheckTest {
             tests.yaml:10:58: error: there is no voter 'nod1' in web/answers; did you mean 'node1'? [PAN-071]
               10 |   it: { expect: { web/answers/node2: silent, web/answers/nod1: silent } }
                  |                                                          ^^^^
-              write `node1`""");
+              write `node1`\
+            """);
   }
 }

@@ -51,10 +51,9 @@ class ClusterHealthTest {
         .isEqualTo(new Status(health(status).code(status.rating())));
     status
         .components()
-        .forEach(
-            component ->
-                assertThat(children.get(component.component().id()).getDetails())
-                    .containsEntry("rating", component.rating().word()));
+        .forEach(component ->
+            assertThat(children.get(component.component().id()).getDetails())
+                .containsEntry("rating", component.rating().word()));
   }
 
   @Test

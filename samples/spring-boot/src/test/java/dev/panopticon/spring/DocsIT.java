@@ -63,10 +63,9 @@ class DocsIT {
           log.lines().forEach(told::add);
           assertThat(service.waitFor(60, TimeUnit.SECONDS)).isTrue();
           assertThat(told)
-              .anyMatch(
-                  line ->
-                      line.contains("WARN")
-                          && line.contains("consul is critical: Consul has no leader."))
+              .anyMatch(line ->
+                  line.contains("WARN")
+                      && line.contains("consul is critical: Consul has no leader."))
               .noneMatch(line -> line.startsWith("\tat "));
         } finally {
           service.destroyForcibly();

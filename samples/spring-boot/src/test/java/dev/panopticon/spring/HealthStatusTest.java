@@ -32,11 +32,10 @@ class HealthStatusTest {
   static Stream<Set<Rating>> combinations() {
     List<Rating> all = List.of(Rating.values());
     return IntStream.range(1, 1 << all.size())
-        .mapToObj(
-            bits ->
-                all.stream()
-                    .filter(rating -> (bits & 1 << rating.ordinal()) != 0)
-                    .collect(Collectors.toCollection(() -> EnumSet.noneOf(Rating.class))));
+        .mapToObj(bits ->
+            all.stream()
+                .filter(rating -> (bits & 1 << rating.ordinal()) != 0)
+                .collect(Collectors.toCollection(() -> EnumSet.noneOf(Rating.class))));
   }
 
   @ParameterizedTest

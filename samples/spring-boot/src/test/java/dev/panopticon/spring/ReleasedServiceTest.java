@@ -38,9 +38,8 @@ class ReleasedServiceTest {
           items.add("meter " + name.asString());
           meter
               .path("availableTags")
-              .forEach(
-                  tag ->
-                      items.add("meter " + name.asString() + " tag " + tag.path("tag").asString()));
+              .forEach(tag ->
+                  items.add("meter " + name.asString() + " tag " + tag.path("tag").asString()));
         }
       }
     }

@@ -48,14 +48,13 @@ class ReloadTest {
       Polling.await(
           () -> log.stream().anyMatch(line -> line.contains("not in effect")), log::toString);
       assertThat(log)
-          .anySatisfy(
-              line ->
-                  assertThat(line)
-                      .startsWith(
-                          "the changed rule files are not in effect: "
-                              + folder.resolve("cluster.yaml")
-                              + ":5:5: error: ")
-                      .contains("lost.yaml"));
+          .anySatisfy(line ->
+              assertThat(line)
+                  .startsWith(
+                      "the changed rule files are not in effect: "
+                          + folder.resolve("cluster.yaml")
+                          + ":5:5: error: ")
+                  .contains("lost.yaml"));
       assertThat(service.get("/actuator/health/panopticon/net").status())
           .isEqualTo("503 OUT_OF_SERVICE");
     }

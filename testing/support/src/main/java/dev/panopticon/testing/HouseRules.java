@@ -247,13 +247,12 @@ public final class HouseRules {
     public void finish(ConditionEvents events) {
       byName
           .values()
-          .forEach(
-              types -> {
-                if (types.size() > 1) {
-                  String names = String.join(", ", types.stream().map(JavaClass::getName).toList());
-                  events.add(SimpleConditionEvent.violated(types, names + " share a simple name"));
-                }
-              });
+          .forEach(types -> {
+            if (types.size() > 1) {
+              String names = String.join(", ", types.stream().map(JavaClass::getName).toList());
+              events.add(SimpleConditionEvent.violated(types, names + " share a simple name"));
+            }
+          });
     }
 
     private static boolean isInJavaLang(String name) {

@@ -52,9 +52,8 @@ public final class RemoteWrite {
       String name, Map<String, String> labels, int from, int to, IntToDoubleFunction value) {
     Message series = series(name, labels);
     ages(from, to)
-        .forEach(
-            age ->
-                series.add(2, new Message().real(1, value.applyAsDouble(age)).whole(2, at(age))));
+        .forEach(age ->
+            series.add(2, new Message().real(1, value.applyAsDouble(age)).whole(2, at(age))));
     request.add(1, series);
   }
 
@@ -69,21 +68,20 @@ public final class RemoteWrite {
   public void addNative(String name, Map<String, String> labels, int from) {
     Message series = series(name, labels);
     ages(from, 0)
-        .forEach(
-            age -> {
-              long each = (long) from - age;
-              Message histogram =
-                  new Message()
-                      .whole(1, 2 * each)
-                      .real(3, each * (FAST_SECONDS + SLOW_SECONDS))
-                      .whole(6, 0)
-                      .add(11, new Message().signed(1, -10).whole(2, 1))
-                      .add(11, new Message().signed(1, 15).whole(2, 1))
-                      .signed(12, each)
-                      .signed(12, 0) // the difference from the bucket before
-                      .whole(15, at(age));
-              series.add(4, histogram);
-            });
+        .forEach(age -> {
+          long each = (long) from - age;
+          Message histogram =
+              new Message()
+                  .whole(1, 2 * each)
+                  .real(3, each * (FAST_SECONDS + SLOW_SECONDS))
+                  .whole(6, 0)
+                  .add(11, new Message().signed(1, -10).whole(2, 1))
+                  .add(11, new Message().signed(1, 15).whole(2, 1))
+                  .signed(12, each)
+                  .signed(12, 0) // the difference from the bucket before
+                  .whole(15, at(age));
+          series.add(4, histogram);
+        });
     request.add(1, series);
   }
 

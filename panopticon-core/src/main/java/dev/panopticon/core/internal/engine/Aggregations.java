@@ -129,9 +129,8 @@ final class Aggregations {
       List<Element> elements, UnaryOperator<LabelSet> key, ToDoubleFunction<Values> statistic) {
     List<Element> results = new ArrayList<>();
     Vectors.group(elements, key)
-        .forEach(
-            (labels, group) ->
-                results.add(new Element(labels, statistic.applyAsDouble(Values.of(group)))));
+        .forEach((labels, group) ->
+            results.add(new Element(labels, statistic.applyAsDouble(Values.of(group)))));
     return results;
   }
 }

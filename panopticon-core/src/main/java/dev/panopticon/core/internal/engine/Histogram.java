@@ -40,9 +40,8 @@ final class Histogram {
       }
     }
     List<Element> results = new ArrayList<>();
-    histograms.forEach(
-        (labels, own) ->
-            results.add(new Element(labels, function.applyAsDouble(new Histogram(own)))));
+    histograms.forEach((labels, own) ->
+        results.add(new Element(labels, function.applyAsDouble(new Histogram(own)))));
     return Vectors.withoutNames(results);
   }
 

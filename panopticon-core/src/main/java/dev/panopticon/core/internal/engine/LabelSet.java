@@ -91,11 +91,10 @@ public final class LabelSet {
   /** Returns the labels that {@code Labels.forEach} passes on: sorted, and none of them empty. */
   public static LabelSet ofSorted(Consumer<BiConsumer<String, String>> forEach) {
     List<String> pairs = new ArrayList<>(16);
-    forEach.accept(
-        (name, value) -> {
-          pairs.add(name);
-          pairs.add(value);
-        });
+    forEach.accept((name, value) -> {
+      pairs.add(name);
+      pairs.add(value);
+    });
     return new LabelSet(pairs.toArray(String[]::new));
   }
 

@@ -43,10 +43,9 @@ final class NativeHistograms {
   /** A query may read both forms, and join the results with {@code or}. */
   private static boolean isClassic(Selector selector, PromqlExpression query) {
     return selector.names().stream()
-        .anyMatch(
-            name ->
-                name.contains(BUCKET)
-                    || query.selectors().stream().anyMatch(other -> other.isOf(name + BUCKET)));
+        .anyMatch(name ->
+            name.contains(BUCKET)
+                || query.selectors().stream().anyMatch(other -> other.isOf(name + BUCKET)));
   }
 
   private static boolean hasBuckets(List<SeriesFilter> filters, Evaluation evaluation, long time) {

@@ -139,10 +139,8 @@ final class Operations {
       throw RefusalException.invalid("on and ignoring need an instant vector on both sides");
     }
     return Operator.of(binary.operator())
-        .orElseThrow(
-            () ->
-                RefusalException.invalid(
-                    binary.operator() + " needs an instant vector on both sides"));
+        .orElseThrow(() ->
+            RefusalException.invalid(binary.operator() + " needs an instant vector on both sides"));
   }
 
   private static RefusalException wrongOperand(Binary binary, Node operand) {

@@ -39,15 +39,13 @@ final class ScrapeLog {
     last = now;
     times.add(now, 1);
     Map<LabelSet, Successes> next = new HashMap<>();
-    areScraped.forEach(
-        (target, isScraped) -> {
-          Successes known =
-              targets.getOrDefault(target, new Successes(Long.MIN_VALUE, Long.MIN_VALUE));
-          if (!isScraped) {
-            failures.computeIfAbsent(target, Series::new).add(now, 1);
-          }
-          next.put(target, isScraped ? new Successes(now, known.last()) : known);
-        });
+    areScraped.forEach((target, isScraped) -> {
+      Successes known = targets.getOrDefault(target, new Successes(Long.MIN_VALUE, Long.MIN_VALUE));
+      if (!isScraped) {
+        failures.computeIfAbsent(target, Series::new).add(now, 1);
+      }
+      next.put(target, isScraped ? new Successes(now, known.last()) : known);
+    });
     targets = next;
     failures.keySet().retainAll(next.keySet());
   }
@@ -114,12 +112,11 @@ final class ScrapeLog {
   /** Returns the targets that were just scraped, but not twice after a time. */
   List<LabelSet> targetsWithOneScrapeAfter(long start) {
     List<LabelSet> found = new ArrayList<>();
-    targets.forEach(
-        (target, successes) -> {
-          if (successes.last() == last && successes.beforeLast() <= start) {
-            found.add(target);
-          }
-        });
+    targets.forEach((target, successes) -> {
+      if (successes.last() == last && successes.beforeLast() <= start) {
+        found.add(target);
+      }
+    });
     return found;
   }
 

@@ -170,9 +170,8 @@ public final class ScrapeMemory {
         Map<String, Recalled> results = new HashMap<>();
         // After the clock was set back, the queries of this poll have lost their samples.
         long lostUntil = ownLog == log ? horizon : ScrapeLog.NEVER;
-        asked.forEach(
-            (text, query) ->
-                results.put(text, query.recall(series.store(), lostUntil, failed, isLate)));
+        asked.forEach((text, query) ->
+            results.put(text, query.recall(series.store(), lostUntil, failed, isLate)));
         return results;
       }
     }

@@ -39,9 +39,8 @@ final class SeriesFilter {
     List<Condition> conditions = new ArrayList<>();
     selector
         .metric()
-        .ifPresent(
-            name ->
-                conditions.add(new Condition(LabelSet.NAME, Matcher.Operator.EQUAL, name, null)));
+        .ifPresent(name ->
+            conditions.add(new Condition(LabelSet.NAME, Matcher.Operator.EQUAL, name, null)));
     for (Matcher matcher : selector.matchers()) {
       matcher.requireValidEscapes();
       if (selector.metric().isPresent() && matcher.label().equals(LabelSet.NAME)) {

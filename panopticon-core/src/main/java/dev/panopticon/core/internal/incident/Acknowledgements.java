@@ -16,14 +16,12 @@ record Acknowledgements(Observation round, List<TrackedIncident> incidents) {
     for (TrackedIncident incident : incidents) {
       incident
           .assignee
-          .filter(
-              person ->
-                  !incident.alerts.isEmpty()
-                      && incident.coverage.filter(old -> old.person().equals(person)).isEmpty())
-          .ifPresent(
-              person ->
-                  incident.coverage =
-                      Optional.of(round.ratings.coverage(incident.toIncident(), person)));
+          .filter(person ->
+              !incident.alerts.isEmpty()
+                  && incident.coverage.filter(old -> old.person().equals(person)).isEmpty())
+          .ifPresent(person ->
+              incident.coverage =
+                  Optional.of(round.ratings.coverage(incident.toIncident(), person)));
     }
   }
 
@@ -38,13 +36,12 @@ record Acknowledgements(Observation round, List<TrackedIncident> incidents) {
   Stream<Acknowledged> all(TrackedIncident incident, String component) {
     return Stream.of(
             Optional.ofNullable(round.options.acknowledged().get(component)),
-            incident.coverage.flatMap(
-                coverage ->
-                    round.ratings.acknowledged(
-                        component,
-                        coverage,
-                        incident.toIncident(),
-                        incidents.stream().map(TrackedIncident::toIncident).toList())),
+            incident.coverage.flatMap(coverage ->
+                round.ratings.acknowledged(
+                    component,
+                    coverage,
+                    incident.toIncident(),
+                    incidents.stream().map(TrackedIncident::toIncident).toList())),
             round.ratings.noted(component))
         .flatMap(Optional::stream);
   }

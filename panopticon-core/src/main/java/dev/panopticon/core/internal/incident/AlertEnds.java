@@ -21,24 +21,23 @@ record AlertEnds(Observation round, TrackedIncident incident) {
         criticalGroups.add(alert.group().service());
       }
     }
-    needed.forEach(
-        (alert, severity) -> {
-          if (severity.isHealthy()) {
-            incident.end(alert, round.at);
-          } else if (severity != alert.severity()
-              && !criticalGroups.contains(alert.group().service())) {
-            // In a critical group, the milder alert could be inhibited, and would seem resolved.
-            incident.put(
-                new Alert(
-                    alert.component(),
-                    severity,
-                    alert.labels(),
-                    alert.group(),
-                    alert.since(),
-                    alert.reopened(),
-                    alert.reason()));
-          }
-        });
+    needed.forEach((alert, severity) -> {
+      if (severity.isHealthy()) {
+        incident.end(alert, round.at);
+      } else if (severity != alert.severity()
+          && !criticalGroups.contains(alert.group().service())) {
+        // In a critical group, the milder alert could be inhibited, and would seem resolved.
+        incident.put(
+            new Alert(
+                alert.component(),
+                severity,
+                alert.labels(),
+                alert.group(),
+                alert.since(),
+                alert.reopened(),
+                alert.reason()));
+      }
+    });
   }
 
   private Rating neededSeverity(Alert alert) {

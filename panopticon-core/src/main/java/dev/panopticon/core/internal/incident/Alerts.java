@@ -144,9 +144,8 @@ final class Alerts {
             .filter(one -> mayShareGroup(failure, one, incident))
             .max(Comparator.comparing(Alert::severity))
             .map(one -> one.group().service())
-            .orElseGet(
-                () ->
-                    newGroup(takenGroups.contains(cause) && nodes.isEmpty() ? id : cause, failure));
+            .orElseGet(() ->
+                newGroup(takenGroups.contains(cause) && nodes.isEmpty() ? id : cause, failure));
     return new Grouping(name, nodes, nodes.isEmpty() && !cause.equals(id) ? cause : "");
   }
 

@@ -194,9 +194,8 @@ final class Blame {
             .flatMap(fault -> fault.causes().stream())
             .filter(
                 cause -> cause.ended().isPresent() && !failure.severity.isWorseThan(cause.rating()))
-            .anyMatch(
-                cause ->
-                    cause.component().equals(id) && cause.check().equals(failure.place.check()));
+            .anyMatch(cause ->
+                cause.component().equals(id) && cause.check().equals(failure.place.check()));
   }
 
   /** Returns the lost nodes that explain a failure, without those in maintenance. */
@@ -204,13 +203,12 @@ final class Blame {
     String id = place.component();
     List<String> nodes =
         lost.stream()
-            .filter(
-                node ->
-                    node.explains().contains(id)
-                        || (place.check().isEmpty() && node.affected().contains(id))
-                        || (severity == Rating.WARNING
-                            && node.components().contains(id)
-                            && onlyReportsNodes(id)))
+            .filter(node ->
+                node.explains().contains(id)
+                    || (place.check().isEmpty() && node.affected().contains(id))
+                    || (severity == Rating.WARNING
+                        && node.components().contains(id)
+                        && onlyReportsNodes(id)))
             .map(LostNode::node)
             .filter(node -> !round.ratings.nodesInMaintenance().containsKey(node))
             .sorted()
@@ -260,9 +258,8 @@ final class Blame {
   boolean mayLoseNode(Place place) {
     return place.nodes().isEmpty()
         && nodes(place, /* isHealthy= */ false).stream()
-            .anyMatch(
-                node ->
-                    status.nodes().answering().contains(node) && status.nodes().isPartlyDown(node));
+            .anyMatch(node ->
+                status.nodes().answering().contains(node) && status.nodes().isPartlyDown(node));
   }
 
   private Set<String> nodes(Place place, boolean isHealthy) {

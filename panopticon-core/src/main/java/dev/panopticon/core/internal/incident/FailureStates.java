@@ -31,9 +31,8 @@ record FailureStates(Observation round, Blame blame, Acknowledgements acknowledg
         .toList()
         .forEach(one -> alone.put(one, State.OVER));
     Map<TrackedFailure, State> next = new LinkedHashMap<>(alone);
-    next.replaceAll(
-        (failure, state) ->
-            state == State.OVER && waitsForTheRest(failure, alone) ? shown(failure) : state);
+    next.replaceAll((failure, state) ->
+        state == State.OVER && waitsForTheRest(failure, alone) ? shown(failure) : state);
     return next;
   }
 

@@ -44,20 +44,16 @@ final class Failures {
     Rating rest =
         round
             .read(place)
-            .map(
-                one ->
-                    one.isHidden() ? one.inEffect() : Rating.worst(one.inEffect(), one.measured()))
+            .map(one ->
+                one.isHidden() ? one.inEffect() : Rating.worst(one.inEffect(), one.measured()))
             .orElse(Rating.HEALTHY);
     if (states.isExcusedLater(ended)) {
       rest = Rating.worst(rest, Rating.WARNING);
     }
     boolean hasFailure =
         byCheck.at(place).stream()
-            .anyMatch(
-                one ->
-                    one.lasts()
-                        && one.isAnnounced()
-                        && one.place.nodes().containsAll(place.nodes()));
+            .anyMatch(one ->
+                one.lasts() && one.isAnnounced() && one.place.nodes().containsAll(place.nodes()));
     if (!rest.isHealthy()
         && ended.severity.isWorseThan(rest)
         && !hasFailure

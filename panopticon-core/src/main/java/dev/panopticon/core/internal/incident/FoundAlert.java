@@ -67,19 +67,16 @@ public record FoundAlert(
     String group = alert.group().service();
     TrackedIncident home =
         all.stream()
-            .filter(
-                one ->
-                    one.alerts.values().stream()
-                        .anyMatch(own -> own.group().service().equals(group) && !group.isEmpty()))
+            .filter(one ->
+                one.alerts.values().stream()
+                    .anyMatch(own -> own.group().service().equals(group) && !group.isEmpty()))
             .findFirst()
-            .or(
-                () ->
-                    all.stream()
-                        .filter(
-                            one ->
-                                hasReplaceable(one, isReplaceable)
-                                    && one.alerts.values().stream().allMatch(isReplaceable))
-                        .findFirst())
+            .or(() ->
+                all.stream()
+                    .filter(one ->
+                        hasReplaceable(one, isReplaceable)
+                            && one.alerts.values().stream().allMatch(isReplaceable))
+                    .findFirst())
             .orElseGet(() -> TrackedIncident.open(cause(), Times.min(alert.since(), at), all));
     Alert known = home.alerts.get(alert.component());
     boolean isKnown = known != null;
@@ -173,27 +170,25 @@ public record FoundAlert(
                 && alert.group().nodes().isEmpty()
             ? Map.of("", alert.severity())
             : checks;
-    named.forEach(
-        (check, severity) -> {
-          for (String target : targets.getOrDefault(check, List.of(""))) {
-            Place place =
-                new Place(
-                    alert.component(),
-                    check,
-                    target,
-                    alert.group().nodes(),
-                    "",
-                    /* isWorkload= */ false);
-            if (known.stream()
-                .noneMatch(
-                    one ->
-                        one.severity == severity
-                            && one.place.check().equals(check)
-                            && (target.isEmpty() || one.isAt(place)))) {
-              TrackedFailure.found(place, severity, alert.since(), at).moveTo(home);
-            }
-          }
-        });
+    named.forEach((check, severity) -> {
+      for (String target : targets.getOrDefault(check, List.of(""))) {
+        Place place =
+            new Place(
+                alert.component(),
+                check,
+                target,
+                alert.group().nodes(),
+                "",
+                /* isWorkload= */ false);
+        if (known.stream()
+            .noneMatch(one ->
+                one.severity == severity
+                    && one.place.check().equals(check)
+                    && (target.isEmpty() || one.isAt(place)))) {
+          TrackedFailure.found(place, severity, alert.since(), at).moveTo(home);
+        }
+      }
+    });
   }
 
   /** The other alerts that nobody has got follow into its group. An unsent page is not lost. */

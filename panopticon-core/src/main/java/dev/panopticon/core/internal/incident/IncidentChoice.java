@@ -27,14 +27,12 @@ record IncidentChoice(Observation round, Blame blame, List<TrackedIncident> inci
       List<String> roots = blame.roots(place);
       return withFailure(
               failure, one -> roots.contains(one.component()) && !blame.isSymptom(one.place))
-          .or(
-              () ->
-                  withFailure(failure, one -> !Collections.disjoint(blame.roots(one.place), roots)))
-          .or(
-              () ->
-                  withFailure(
-                      failure,
-                      one -> !Collections.disjoint(one.place.nodes(), blame.lostNodesOf(roots))))
+          .or(() ->
+              withFailure(failure, one -> !Collections.disjoint(blame.roots(one.place), roots)))
+          .or(() ->
+              withFailure(
+                  failure,
+                  one -> !Collections.disjoint(one.place.nodes(), blame.lostNodesOf(roots))))
           .or(() -> withFailure(failure, one -> one.component().equals(place.component())));
     }
     Set<String> peers = blame.peers(place);
@@ -55,13 +53,12 @@ record IncidentChoice(Observation round, Blame blame, List<TrackedIncident> inci
     return incidents.stream()
         .filter(incident -> !failure.isAnnounced() || !incident.isResolved(failure))
         .filter(incident -> !wouldNameReturnedNodes(failure, incident))
-        .flatMap(
-            incident ->
-                incident.failures.stream()
-                    .filter(one -> isRelated.test(one) && (one.lasts() || one.hasAlert()))
-                    .max(Comparator.comparing(one -> one.severity))
-                    .filter(one -> !isLaterFault(failure, incident))
-                    .stream())
+        .flatMap(incident ->
+            incident.failures.stream()
+                .filter(one -> isRelated.test(one) && (one.lasts() || one.hasAlert()))
+                .max(Comparator.comparing(one -> one.severity))
+                .filter(one -> !isLaterFault(failure, incident))
+                .stream())
         .max(
             Comparator.comparing((TrackedFailure one) -> one.severity)
                 .thenComparing(one -> one.since))
@@ -83,19 +80,16 @@ record IncidentChoice(Observation round, Blame blame, List<TrackedIncident> inci
   private Optional<TrackedIncident> ofEarlySymptoms(TrackedFailure cause, Set<String> peers) {
     Optional<TrackedIncident> found =
         incidents.stream()
-            .filter(
-                incident ->
-                    round.isWithin(round.sameFault(), incident.since)
-                        && !incident.cause.equals(Cause.NODES))
-            .filter(
-                incident ->
-                    !incident.failures.isEmpty()
-                        && incident.failures.stream()
-                            .allMatch(
-                                one ->
-                                    round.shows(one)
-                                        && round.read(one.place).isPresent()
-                                        && !Collections.disjoint(blame.origins(one.place), peers)))
+            .filter(incident ->
+                round.isWithin(round.sameFault(), incident.since)
+                    && !incident.cause.equals(Cause.NODES))
+            .filter(incident ->
+                !incident.failures.isEmpty()
+                    && incident.failures.stream()
+                        .allMatch(one ->
+                            round.shows(one)
+                                && round.read(one.place).isPresent()
+                                && !Collections.disjoint(blame.origins(one.place), peers)))
             .max(Comparator.comparing(TrackedIncident::severity));
     found.ifPresent(incident -> incident.cause = blame.causeId(cause.place));
     return found;

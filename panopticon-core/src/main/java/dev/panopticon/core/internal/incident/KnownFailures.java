@@ -25,11 +25,10 @@ public record KnownFailures(String component, List<Incident> incidents, ClusterS
     List<Failure> own = failures().filter(one -> one.place().check().equals(check.id())).toList();
     boolean waitsForHoldTime =
         own.stream()
-            .anyMatch(
-                one ->
-                    !one.place().target().isEmpty()
-                        && one.lasts()
-                        && one.notice() == Failure.Notice.WAITING);
+            .anyMatch(one ->
+                !one.place().target().isEmpty()
+                    && one.lasts()
+                    && one.notice() == Failure.Notice.WAITING);
     return waitsForHoldTime
         || isProbeOf(component, check)
         || isRestart(check)
@@ -56,11 +55,10 @@ public record KnownFailures(String component, List<Incident> incidents, ClusterS
     return Signs.isBlackboxProbe(check)
         && status.at().isBefore(failingSince.plus(Times.LASTING))
         && failures()
-            .anyMatch(
-                one ->
-                    one.notice() == Failure.Notice.ANNOUNCED
-                        && one.state() == Failure.State.FAILING
-                        && one.course().seenPercent() >= PROBED_PERCENT);
+            .anyMatch(one ->
+                one.notice() == Failure.Notice.ANNOUNCED
+                    && one.state() == Failure.State.FAILING
+                    && one.course().seenPercent() >= PROBED_PERCENT);
   }
 
   /** The owner of a node is paged for it before its own checks have passed their hold times. */
@@ -74,12 +72,11 @@ public record KnownFailures(String component, List<Incident> incidents, ClusterS
         && status.component(component).stream()
             .flatMap(one -> one.checks().stream())
             .filter(one -> one.check().id().equals(check.id()))
-            .anyMatch(
-                one ->
-                    !status.nodes().missedBy(one).isEmpty()
-                        && one.voters().stream()
-                            .filter(voter -> !voter.rating().isHealthy())
-                            .allMatch(voter -> paged.contains(status.nodes().of(voter))));
+            .anyMatch(one ->
+                !status.nodes().missedBy(one).isEmpty()
+                    && one.voters().stream()
+                        .filter(voter -> !voter.rating().isHealthy())
+                        .allMatch(voter -> paged.contains(status.nodes().of(voter))));
   }
 
   /** Returns whether there are outages, and all of them come and go as they were acknowledged. */
@@ -97,10 +94,9 @@ public record KnownFailures(String component, List<Incident> incidents, ClusterS
   /** Returns whether an outage was acknowledged as one that comes and goes, and may still do so. */
   public boolean mayRecur(Instant acknowledgedAt) {
     return failures()
-        .anyMatch(
-            one ->
-                Recurrence.isExpected(one, acknowledgedAt, status.at())
-                    || Recurrence.isInSecondPause(one, acknowledgedAt));
+        .anyMatch(one ->
+            Recurrence.isExpected(one, acknowledgedAt, status.at())
+                || Recurrence.isInSecondPause(one, acknowledgedAt));
   }
 
   /**
@@ -115,11 +111,10 @@ public record KnownFailures(String component, List<Incident> incidents, ClusterS
         .filter(one -> one.cause().equals(component))
         .flatMap(this::failures)
         .filter(one -> isTotal(one) && !one.place().check().equals(check.id()))
-        .anyMatch(
-            outage ->
-                checks.stream()
-                    .filter(one -> one.check().id().equals(outage.place().check()))
-                    .anyMatch(failed -> isRestart(check, outage, failed.measured())));
+        .anyMatch(outage ->
+            checks.stream()
+                .filter(one -> one.check().id().equals(outage.place().check()))
+                .anyMatch(failed -> isRestart(check, outage, failed.measured())));
   }
 
   private boolean isRestart(Check check, Failure outage, CheckStatus failed) {
@@ -148,10 +143,8 @@ public record KnownFailures(String component, List<Incident> incidents, ClusterS
     return failures()
         .filter(one -> one.lasts() && one.place().check().equals(check.id()))
         .map(Failure::history)
-        .anyMatch(
-            past ->
-                past.longest().multipliedBy(past.briefOutages()).compareTo(Times.ALL_RESTARTS)
-                    >= 0);
+        .anyMatch(past ->
+            past.longest().multipliedBy(past.briefOutages()).compareTo(Times.ALL_RESTARTS) >= 0);
   }
 
   private Stream<Failure> failures() {

@@ -16,16 +16,14 @@ record Muting(
     incident.failures.stream().filter(round::mayPage).forEach(this::afterMaintenance);
     List.copyOf(incident.alerts.values()).forEach(this::afterAcknowledgement);
     incident.coverage =
-        incident.coverage.filter(
-            one ->
-                incident.alerts.values().stream()
-                    .anyMatch(alert -> isSeen(alert, one.person().since())));
+        incident.coverage.filter(one ->
+            incident.alerts.values().stream()
+                .anyMatch(alert -> isSeen(alert, one.person().since())));
     incident.assignee =
-        incident.assignee.filter(
-            person ->
-                incident.coverage.isPresent()
-                    && incident.alerts.values().stream()
-                        .allMatch(alert -> isSeen(alert, person.since())));
+        incident.assignee.filter(person ->
+            incident.coverage.isPresent()
+                && incident.alerts.values().stream()
+                    .allMatch(alert -> isSeen(alert, person.since())));
   }
 
   private void afterMaintenance(TrackedFailure failure) {

@@ -72,12 +72,8 @@ record NewFailures(
   private void open(Place place, Rating severity, List<TrackedFailure> lasting) {
     Optional<TrackedFailure> earlier =
         byCheck.at(place).stream()
-            .filter(
-                one ->
-                    !one.lasts()
-                        && one.isAnnounced()
-                        && one.severity == severity
-                        && one.isAt(place))
+            .filter(one ->
+                !one.lasts() && one.isAnnounced() && one.severity == severity && one.isAt(place))
             .filter(one -> round.isWithin(blame.longestPause(place), one.changedAt))
             .filter(one -> !blame.areNodesBack(one.place))
             .filter(one -> blame.hasSameCause(place, one) || returnsUnderAnyCause(place, one))
@@ -94,13 +90,12 @@ record NewFailures(
         .filter(one -> one.hasAlert() && blame.hasSameCause(place, one))
         .ifPresent(one -> continueAlert(one, failure));
     Stream.concat(past.stream(), byCheck.at(place).stream())
-        .filter(
-            one ->
-                failure.isCritical()
-                    && !one.lasts()
-                    && !one.history.equals(History.NONE)
-                    && one.isAt(place)
-                    && one.place.nodes().equals(place.nodes()))
+        .filter(one ->
+            failure.isCritical()
+                && !one.lasts()
+                && !one.history.equals(History.NONE)
+                && one.isAt(place)
+                && one.place.nodes().equals(place.nodes()))
         .findFirst()
         .ifPresent(last -> inherit(failure, last));
     byCheck.at(place).add(failure);

@@ -48,14 +48,12 @@ public final class NodeOwners {
       due(node).ifPresent(due -> byOwner.computeIfAbsent(due, any -> new ArrayList<>()).add(node));
     }
     List<TrackedFailure> failures = new ArrayList<>();
-    byOwner.forEach(
-        (due, nodes) -> {
-          Place place =
-              TrackedFailure.placeWith(round.place(due.owner(), "", ""), nodes.get(0), nodes);
-          Instant since =
-              Collections.min(outages(nodes, due.severity()).map(one -> one.since).toList());
-          failures.add(TrackedFailure.open(place, due.severity(), since, round.at));
-        });
+    byOwner.forEach((due, nodes) -> {
+      Place place = TrackedFailure.placeWith(round.place(due.owner(), "", ""), nodes.get(0), nodes);
+      Instant since =
+          Collections.min(outages(nodes, due.severity()).map(one -> one.since).toList());
+      failures.add(TrackedFailure.open(place, due.severity(), since, round.at));
+    });
     return failures;
   }
 
@@ -68,10 +66,9 @@ public final class NodeOwners {
         .reduce(Rating::worst)
         .flatMap(worst -> owner(node).map(id -> new Due(id, limited(worst, id))))
         .filter(due -> !least.isWorseThan(due.severity()) && !hasFailure(node, due.severity()))
-        .filter(
-            due ->
-                outages(List.of(node), due.severity())
-                    .noneMatch(one -> isSameTeam(one.component(), due.owner())));
+        .filter(due ->
+            outages(List.of(node), due.severity())
+                .noneMatch(one -> isSameTeam(one.component(), due.owner())));
   }
 
   private Rating limited(Rating severity, String owner) {
@@ -103,10 +100,9 @@ public final class NodeOwners {
   private Stream<TrackedFailure> outages(List<String> nodes, Rating least) {
     return lasting(least)
         .filter(one -> one.isAnnounced() && !isOfOwner(one.place))
-        .filter(
-            one ->
-                !Collections.disjoint(one.place.nodes(), nodes)
-                    || !Collections.disjoint(blame.lostNodesOf(blame.origins(one.place)), nodes));
+        .filter(one ->
+            !Collections.disjoint(one.place.nodes(), nodes)
+                || !Collections.disjoint(blame.lostNodesOf(blame.origins(one.place)), nodes));
   }
 
   private boolean isSameTeam(String one, String other) {
@@ -122,11 +118,10 @@ public final class NodeOwners {
     List<ComponentStatus> all = round.status.components();
     return Stream.concat(
             all.stream()
-                .filter(
-                    one ->
-                        measured(one)
-                            .filter(check -> Signs.ratesKubernetesNodes(check.check()))
-                            .anyMatch(hasVote)),
+                .filter(one ->
+                    measured(one)
+                        .filter(check -> Signs.ratesKubernetesNodes(check.check()))
+                        .anyMatch(hasVote)),
             all.stream()
                 .filter(one -> one.component().representsMachines())
                 .filter(one -> measured(one).anyMatch(hasVote)))

@@ -173,20 +173,18 @@ record Notices(
   /** A late warning about a lost node is no news to a team that was paged for that node. */
   private Stream<String> pagesOfItsNode(TrackedFailure failure, TrackedIncident incident) {
     return incident.alerts.values().stream()
-        .filter(
-            alert ->
-                !failure.isCritical()
-                    && alert.severity() == Rating.CRITICAL
-                    && alert.since().isBefore(round.at))
+        .filter(alert ->
+            !failure.isCritical()
+                && alert.severity() == Rating.CRITICAL
+                && alert.since().isBefore(round.at))
         .filter(alert -> !Collections.disjoint(alert.group().nodes(), failure.place.nodes()))
         .filter(
             alert -> alert.labels().equals(round.status.cluster().labelsOf(failure.component())))
         .map(Incident.Alert::component)
         .filter(id -> !id.equals(failure.component()))
         // An owner's page ends before its node is back, and the warning would then follow it.
-        .filter(
-            id ->
-                incident.announced(id).stream().noneMatch(one -> NodeOwners.isOfOwner(one.place)));
+        .filter(id ->
+            incident.announced(id).stream().noneMatch(one -> NodeOwners.isOfOwner(one.place)));
   }
 
   private boolean isNewSinceAcknowledged(

@@ -283,10 +283,9 @@ final class Observation {
     }
     return rating == owner.own()
         && component.group().map(Group::members).orElse(List.of()).stream()
-            .anyMatch(
-                member ->
-                    !rating.isWorseThan(ratings.reported(member, ""))
-                        && quiet.alertsFor(member, owner));
+            .anyMatch(member ->
+                !rating.isWorseThan(ratings.reported(member, ""))
+                    && quiet.alertsFor(member, owner));
   }
 
   /**

@@ -54,13 +54,10 @@ final class QuietComponents {
     List<Component> owners =
         status.components().stream()
             .filter(one -> one.component().position().isBehind(proxy.component()))
-            .filter(
-                one ->
-                    one.checks().stream()
-                        .anyMatch(
-                            check ->
-                                check.check().id().equals(copy)
-                                    && round.voter(check, target).isPresent()))
+            .filter(one ->
+                one.checks().stream()
+                    .anyMatch(check ->
+                        check.check().id().equals(copy) && round.voter(check, target).isPresent()))
             .map(ComponentStatus::component)
             .toList();
     return !owners.isEmpty()

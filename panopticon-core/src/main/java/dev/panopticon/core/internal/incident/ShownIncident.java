@@ -48,11 +48,8 @@ public record ShownIncident(Incident incident, ClusterStatus status) {
 
   private Stream<Failure> failures() {
     return incident.failures().stream()
-        .filter(
-            one ->
-                isShown(one, status)
-                    && one.state() != Failure.State.REMOVED
-                    && !status.isHealthy());
+        .filter(one ->
+            isShown(one, status) && one.state() != Failure.State.REMOVED && !status.isHealthy());
   }
 
   /** Returns whether it counts as going on. */
@@ -73,11 +70,10 @@ public record ShownIncident(Incident incident, ClusterStatus status) {
     return status.causes().stream()
         .filter(one -> one.id().equals(incident.cause()))
         .findFirst()
-        .or(
-            () ->
-                status.causes().stream()
-                    .filter(one -> !Collections.disjoint(one.explains(), faults))
-                    .findFirst());
+        .or(() ->
+            status.causes().stream()
+                .filter(one -> !Collections.disjoint(one.explains(), faults))
+                .findFirst());
   }
 
   /** Returns the rating of its worst failure, but none that is worse than that of the cluster. */

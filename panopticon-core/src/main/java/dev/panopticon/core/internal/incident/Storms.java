@@ -44,14 +44,12 @@ record Storms(Observation round, List<TrackedIncident> incidents) {
   private void group(Map<String, String> team, List<Page> raised) {
     List<Page> earlier =
         incidents.stream()
-            .flatMap(
-                incident ->
-                    incident.alerts.values().stream().map(alert -> new Page(incident, alert)))
-            .filter(
-                one ->
-                    one.alert().severity() == Rating.CRITICAL
-                        && one.team().equals(team)
-                        && !raised.contains(one))
+            .flatMap(incident ->
+                incident.alerts.values().stream().map(alert -> new Page(incident, alert)))
+            .filter(one ->
+                one.alert().severity() == Rating.CRITICAL
+                    && one.team().equals(team)
+                    && !raised.contains(one))
             .toList();
     List<Page> further = new ArrayList<>();
     for (Page page : raised) {

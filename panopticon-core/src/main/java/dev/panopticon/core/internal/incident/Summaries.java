@@ -38,10 +38,9 @@ public final class Summaries {
       List<String> own =
           failures.stream()
               .map(Failure::place)
-              .filter(
-                  one ->
-                      one.component().equals(component.component().id())
-                          && one.check().equals(check.check().id()))
+              .filter(one ->
+                  one.component().equals(component.component().id())
+                      && one.check().equals(check.check().id()))
               .map(Failure.Place::target)
               .filter(target -> !target.isEmpty())
               .toList();
@@ -70,14 +69,13 @@ public final class Summaries {
             Comparator.comparing((TrackedFailure one) -> !blame.isSymptom(one.place))
                 .thenComparing(one -> one.severity))
         .filter(one -> incident.summary.isEmpty() || !isAftermath(one, incident))
-        .map(
-            leader ->
-                (targets(leader, incident)
-                        + " "
-                        + describe(leader)
-                        + " "
-                        + Recurrence.sentence(List.of(leader.toFailure())))
-                    .strip())
+        .map(leader ->
+            (targets(leader, incident)
+                    + " "
+                    + describe(leader)
+                    + " "
+                    + Recurrence.sentence(List.of(leader.toFailure())))
+                .strip())
         .orElse(incident.summary);
   }
 

@@ -76,10 +76,9 @@ public final class HostNames {
         .forEach(one -> add(present, one.labels().value(NAME), host(one)));
     reported
         .values()
-        .removeIf(
-            name ->
-                CONTAINER_ID.matcher(name).matches()
-                    || present.getOrDefault(name, Set.of()).size() > 1);
+        .removeIf(name ->
+            CONTAINER_ID.matcher(name).matches()
+                || present.getOrDefault(name, Set.of()).size() > 1);
     machineByHost.putAll(reported);
     machineByHost.keySet().removeIf(host -> !Addresses.isIp(host));
   }
@@ -95,11 +94,10 @@ public final class HostNames {
               hosts.stream().flatMap(host -> Stream.ofNullable(machineByHost.get(host))),
               hosts.stream().filter(host -> !Addresses.isIp(host)))
           .findFirst()
-          .ifPresent(
-              name ->
-                  hosts.stream()
-                      .filter(Addresses::isIp)
-                      .forEach(host -> machineByHost.putIfAbsent(host, name)));
+          .ifPresent(name ->
+              hosts.stream()
+                  .filter(Addresses::isIp)
+                  .forEach(host -> machineByHost.putIfAbsent(host, name)));
     }
   }
 
@@ -107,15 +105,14 @@ public final class HostNames {
   private void nameComposeAgents() {
     Map<String, Set<String>> servicesByAgent = new HashMap<>();
     with(SERVICE).forEach(one -> add(servicesByAgent, host(one), one.labels().value(SERVICE)));
-    servicesByAgent.forEach(
-        (agent, services) -> {
-          if (services.contains(agent)) {
-            Optional<String> exporter = services.stream().filter(reported::containsKey).findFirst();
-            String name = exporter.map(reported::get).orElse("localhost");
-            shown.put(agent, name);
-            exporter.ifPresent(host -> shown.put(host, name));
-          }
-        });
+    servicesByAgent.forEach((agent, services) -> {
+      if (services.contains(agent)) {
+        Optional<String> exporter = services.stream().filter(reported::containsKey).findFirst();
+        String name = exporter.map(reported::get).orElse("localhost");
+        shown.put(agent, name);
+        exporter.ifPresent(host -> shown.put(host, name));
+      }
+    });
   }
 
   /** Addresses are used again, so the past counts only for one without a present value. */

@@ -96,13 +96,12 @@ public final class MachineNames {
         }
       }
     }
-    ambiguous.forEach(
-        (shorter, longer) -> {
-          Collections.sort(longer);
-          if (longer.size() == 1) {
-            shortNames.put(longer.get(0), shorter);
-          }
-        });
+    ambiguous.forEach((shorter, longer) -> {
+      Collections.sort(longer);
+      if (longer.size() == 1) {
+        shortNames.put(longer.get(0), shorter);
+      }
+    });
     ambiguous.values().removeIf(longer -> longer.size() == 1);
   }
 
@@ -133,15 +132,14 @@ public final class MachineNames {
     Set<String> lost = spellings(named);
     List<String> remarks = new ArrayList<>();
     new TreeMap<>(shortNames)
-        .forEach(
-            (longer, shorter) -> {
-              if (lost.contains(longer) != lost.contains(shorter)) {
-                boolean isShortLost = lost.contains(shorter);
-                remarks.add(
-                    "%s is lost with %s"
-                        .formatted(isShortLost ? longer : shorter, isShortLost ? shorter : longer));
-              }
-            });
+        .forEach((longer, shorter) -> {
+          if (lost.contains(longer) != lost.contains(shorter)) {
+            boolean isShortLost = lost.contains(shorter);
+            remarks.add(
+                "%s is lost with %s"
+                    .formatted(isShortLost ? longer : shorter, isShortLost ? shorter : longer));
+          }
+        });
     remarks.addAll(ambiguities(named));
     return remarks;
   }
@@ -154,22 +152,20 @@ public final class MachineNames {
   public List<String> ambiguities(Set<String> named) {
     Set<String> lost = spellings(named);
     List<String> remarks = new ArrayList<>();
-    ambiguous.forEach(
-        (shorter, longer) -> {
-          boolean isLongLost = !Collections.disjoint(lost, longer);
-          if (lost.contains(shorter) != isLongLost) {
-            remarks.add(mayBe(shorter, longer) + ": name the ones that are lost");
-          }
-        });
+    ambiguous.forEach((shorter, longer) -> {
+      boolean isLongLost = !Collections.disjoint(lost, longer);
+      if (lost.contains(shorter) != isLongLost) {
+        remarks.add(mayBe(shorter, longer) + ": name the ones that are lost");
+      }
+    });
     return remarks;
   }
 
   /** Returns a remark for each short name that may belong to several machines. */
   public List<String> remarks() {
     List<String> remarks = new ArrayList<>();
-    ambiguous.forEach(
-        (shorter, longer) ->
-            remarks.add(mayBe(shorter, longer) + ": each counts as a node of its own"));
+    ambiguous.forEach((shorter, longer) ->
+        remarks.add(mayBe(shorter, longer) + ": each counts as a node of its own"));
     return remarks;
   }
 

@@ -101,15 +101,14 @@ public final class NodeSamples {
     addresses.remove("");
     addresses.forEach((text, one) -> downTargets.merge(name(text), one.down.size(), Integer::sum));
     // A computed value, such as a rate, outlives its node by minutes.
-    addresses.forEach(
-        (text, address) -> {
-          if (address.hasScrapedSample || !address.down.isEmpty()) {
-            scraped.add(name(text));
-          }
-          if (address.hasScrapedSample || downTargets(name(text)) == 0) {
-            answering.add(name(text));
-          }
-        });
+    addresses.forEach((text, address) -> {
+      if (address.hasScrapedSample || !address.down.isEmpty()) {
+        scraped.add(name(text));
+      }
+      if (address.hasScrapedSample || downTargets(name(text)) == 0) {
+        answering.add(name(text));
+      }
+    });
     pods.cutOff().forEach(node -> cutOff.add(name(node)));
     answering.removeAll(cutOff);
     readPastMachines(hostNames);

@@ -39,12 +39,11 @@ public final class ReplacedPods {
     Set<List<String>> replaced =
         found.samples().stream().map(ReplacedPods::target).collect(Collectors.toSet());
     Map<Query, Answer> answers = new LinkedHashMap<>(snapshot.answers());
-    answers.replaceAll(
-        (any, answer) ->
-            answer instanceof Answer.Samples all
-                ? all.with(
-                    all.samples().stream().filter(one -> !replaced.contains(target(one))).toList())
-                : answer);
+    answers.replaceAll((any, answer) ->
+        answer instanceof Answer.Samples all
+            ? all.with(
+                all.samples().stream().filter(one -> !replaced.contains(target(one))).toList())
+            : answer);
     return snapshot.with(answers);
   }
 

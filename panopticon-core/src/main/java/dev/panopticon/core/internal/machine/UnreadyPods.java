@@ -124,12 +124,11 @@ public record UnreadyPods(
     Set<String> partlyDown = withUp(0, snapshot);
     partlyDown.retainAll(answering);
     return byNode.entrySet().stream()
-        .filter(
-            node ->
-                node.getValue().stream().filter(partlyDown::contains).count() >= 2
-                    || (!answering.isEmpty()
-                        && node.getValue().size() >= MIN_SINGLE_WORKLOADS
-                        && shareOnlyTheirNode(pods, node.getKey())))
+        .filter(node ->
+            node.getValue().stream().filter(partlyDown::contains).count() >= 2
+                || (!answering.isEmpty()
+                    && node.getValue().size() >= MIN_SINGLE_WORKLOADS
+                    && shareOnlyTheirNode(pods, node.getKey())))
         .map(Map.Entry::getKey)
         .collect(Collectors.toUnmodifiableSet());
   }
@@ -155,9 +154,8 @@ public record UnreadyPods(
 
   private static Set<String> withUp(int value, Snapshot snapshot) {
     return snapshot.answers().values().stream()
-        .flatMap(
-            one ->
-                one instanceof Answer.Samples all ? all.samples().stream() : Stream.<Sample>empty())
+        .flatMap(one ->
+            one instanceof Answer.Samples all ? all.samples().stream() : Stream.<Sample>empty())
         .filter(one -> one.value() == value && one.labels().metric().equals("up"))
         .flatMap(one -> workload(one.labels()).stream())
         .collect(Collectors.toCollection(HashSet::new));

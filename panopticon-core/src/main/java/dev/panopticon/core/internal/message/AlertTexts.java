@@ -73,9 +73,8 @@ public final class AlertTexts {
     return alerts.stream()
         .sorted(
             Comparator.comparing((Incident.Alert one) -> failures(incident, one).isEmpty())
-                .thenComparing(
-                    one ->
-                        !one.component().equals(incident.cause()) && one.group().nodes().isEmpty())
+                .thenComparing(one ->
+                    !one.component().equals(incident.cause()) && one.group().nodes().isEmpty())
                 .thenComparing(one -> !rootCauses.containsKey(one.component()))
                 .thenComparing(Incident.Alert::severity, Comparator.reverseOrder()))
         .toList();
@@ -161,15 +160,14 @@ public final class AlertTexts {
     return status.causes().stream()
         .filter(cause -> cause.nodes().stream().anyMatch(nodes::contains))
         .findFirst()
-        .map(
-            cause ->
-                described(
-                    message(
-                        cause.sentence(),
-                        cause.roots().stream().map(summary::fault).toList(),
-                        cause.firstStep(),
-                        links(owner.component(), start)),
-                    AlertDescription.of(cause.sentence(), cause, status, cause.firstStep())));
+        .map(cause ->
+            described(
+                message(
+                    cause.sentence(),
+                    cause.roots().stream().map(summary::fault).toList(),
+                    cause.firstStep(),
+                    links(owner.component(), start)),
+                AlertDescription.of(cause.sentence(), cause, status, cause.firstStep())));
   }
 
   /** Returns the message of the alert about the source of samples. */
@@ -244,16 +242,15 @@ public final class AlertTexts {
     AlertDescription description =
         own.filter(any -> rootCause(component).filter(root -> root.rating() == rating).isPresent())
             .map(cause -> AlertDescription.of(lost + title(fault), cause, status, step))
-            .orElseGet(
-                () ->
-                    new AlertDescription(
-                        lost
-                            + (gone.isEmpty() || !component.explainedBy().isEmpty()
-                                ? ofSymptom(component, rating)
-                                : summary.fault(fault)),
-                        "",
-                        "",
-                        step));
+            .orElseGet(() ->
+                new AlertDescription(
+                    lost
+                        + (gone.isEmpty() || !component.explainedBy().isEmpty()
+                            ? ofSymptom(component, rating)
+                            : summary.fault(fault)),
+                    "",
+                    "",
+                    step));
     return described(
         message(
             lost + summary(component, rating, MAX_SUMMARY - lost.length()),
@@ -322,15 +319,13 @@ public final class AlertTexts {
         .max(Comparator.comparing(Failure::severity).thenComparing(Failure::since))
         .map(Failure::place)
         .filter(place -> !place.target().isEmpty())
-        .flatMap(
-            place ->
-                component.checks().stream()
-                    .filter(check -> check.check().id().equals(place.check()))
-                    .findFirst()
-                    .flatMap(
-                        check ->
-                            Optional.of(check.runbook(place.target()))
-                                .filter(own -> !own.equals(check.runbook()))));
+        .flatMap(place ->
+            component.checks().stream()
+                .filter(check -> check.check().id().equals(place.check()))
+                .findFirst()
+                .flatMap(check ->
+                    Optional.of(check.runbook(place.target()))
+                        .filter(own -> !own.equals(check.runbook()))));
   }
 
   /** An alert for a lesser or an ended fault must not describe the component's current rating. */
@@ -377,17 +372,14 @@ public final class AlertTexts {
    */
   private Optional<String> stepOfWaitingCause(ComponentStatus symptom) {
     return symptom.explainedBy().stream()
-        .filter(
-            id ->
-                rootCause(symptom).isEmpty()
-                    && status
-                        .component(id)
-                        .filter(
-                            one ->
-                                one.troubled().stream()
-                                        .allMatch(check -> check.freshFault().isHealthy())
-                                    && !one.isRecovering())
-                        .isPresent())
+        .filter(id ->
+            rootCause(symptom).isEmpty()
+                && status
+                    .component(id)
+                    .filter(one ->
+                        one.troubled().stream().allMatch(check -> check.freshFault().isHealthy())
+                            && !one.isRecovering())
+                    .isPresent())
         .flatMap(id -> Stream.ofNullable(rootCauses.get(id)))
         .map(summary::firstStep)
         .filter(step -> !step.isEmpty())
@@ -459,13 +451,12 @@ public final class AlertTexts {
     Instant to = status.at();
     Instant from = (start.isBefore(to) ? start : to).minus(LINK_LEAD);
     return component.about().links().entrySet().stream()
-        .map(
-            link ->
-                link.getKey()
-                    + ": "
-                    + link.getValue()
-                        .replace("{from}", Long.toString(from.toEpochMilli()))
-                        .replace("{to}", Long.toString(to.toEpochMilli())))
+        .map(link ->
+            link.getKey()
+                + ": "
+                + link.getValue()
+                    .replace("{from}", Long.toString(from.toEpochMilli()))
+                    .replace("{to}", Long.toString(to.toEpochMilli())))
         .map(Text::visible)
         .collect(Collectors.joining("\n"));
   }

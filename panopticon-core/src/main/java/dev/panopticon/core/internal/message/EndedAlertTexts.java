@@ -72,11 +72,10 @@ public final class EndedAlertTexts {
     }
     return status
         .component(id)
-        .map(
-            one ->
-                one.rating().isHealthy()
-                    ? "It is over: %s is healthy again."
-                    : "This alert has ended, but %s is not healthy yet.")
+        .map(one ->
+            one.rating().isHealthy()
+                ? "It is over: %s is healthy again."
+                : "This alert has ended, but %s is not healthy yet.")
         .orElse("This alert has ended, because %s is no longer rated.")
         .replace("%s", id);
   }

@@ -57,15 +57,14 @@ public final class SamplePairing {
     for (Sample sample : one) {
       sample
           .labels()
-          .forEach(
-              (label, value) -> {
-                if (!ofTargets.contains(label)
-                    && (one.size() == 1 || seen.add(label))
-                    && (anyDiffers(other, label, value) || anyDiffers(one, label, value))
-                    && anyDiffers(other, label, "")) {
-                  labels.add(label);
-                }
-              });
+          .forEach((label, value) -> {
+            if (!ofTargets.contains(label)
+                && (one.size() == 1 || seen.add(label))
+                && (anyDiffers(other, label, value) || anyDiffers(one, label, value))
+                && anyDiffers(other, label, "")) {
+              labels.add(label);
+            }
+          });
     }
   }
 

@@ -89,15 +89,14 @@ public final class QueryPlan {
         .forEach(query -> ages.put(query, unconditionalAges.getOrDefault(query, Age.NOW)));
     for (RequestPlan plan : requests) {
       plan.needs(stage, current)
-          .forEach(
-              (query, need) -> {
-                if (need != Need.NOTHING) {
-                  ages.merge(
-                      query,
-                      need == Need.EARLIER_RESULT ? Age.MINUTES : plan.age(query),
-                      Age::stricter);
-                }
-              });
+          .forEach((query, need) -> {
+            if (need != Need.NOTHING) {
+              ages.merge(
+                  query,
+                  need == Need.EARLIER_RESULT ? Age.MINUTES : plan.age(query),
+                  Age::stricter);
+            }
+          });
     }
     ages.replaceAll((query, age) -> age.stricter(unconditionalAges.getOrDefault(query, age)));
     return ages;

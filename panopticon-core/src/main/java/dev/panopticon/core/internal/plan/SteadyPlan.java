@@ -109,9 +109,8 @@ final class SteadyPlan implements RequestPlan {
       queries(Stage.EXCUSES).forEach(query -> needs.put(query, Need.CURRENT_RESULT));
     }
     // An excuse that a user wrote may be skipped, but is never old.
-    needs.replaceAll(
-        (query, need) ->
-            need == Need.EARLIER_RESULT && age(query) == Age.NOW ? Need.CURRENT_RESULT : need);
+    needs.replaceAll((query, need) ->
+        need == Need.EARLIER_RESULT && age(query) == Age.NOW ? Need.CURRENT_RESULT : need);
     return needs;
   }
 

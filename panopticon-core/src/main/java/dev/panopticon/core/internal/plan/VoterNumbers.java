@@ -71,9 +71,8 @@ final class VoterNumbers {
         Labels voter = isSteady ? sample.labels().only(voterLabels) : sample.labels();
         sums.merge(voter, sample.value(), Double::sum);
       }
-      sums.forEach(
-          (voter, sum) ->
-              voters.computeIfAbsent(voter, first -> new HashMap<>()).putIfAbsent(name, sum));
+      sums.forEach((voter, sum) ->
+          voters.computeIfAbsent(voter, first -> new HashMap<>()).putIfAbsent(name, sum));
     }
   }
 

@@ -59,9 +59,8 @@ public record Exclusion(
   private boolean hasAdded(Matcher matcher) {
     return matcher.operator() == Matcher.Operator.NOT_MATCHES
         && values.stream()
-            .anyMatch(
-                one ->
-                    one.label().equals(matcher.label()) && one.pattern().equals(matcher.value()));
+            .anyMatch(one ->
+                one.label().equals(matcher.label()) && one.pattern().equals(matcher.value()));
   }
 
   private String matchers() {

@@ -57,12 +57,11 @@ public record LabelMatcher(String label, List<String> values) {
   /** Returns a regular expression for its values. */
   public String pattern() {
     return values.stream()
-        .map(
-            value ->
-                hasWildcard(value)
-                    ? PodNames.pattern(
-                        value.substring(0, value.lastIndexOf('-')), LabelMatcher::literal)
-                    : literal(value))
+        .map(value ->
+            hasWildcard(value)
+                ? PodNames.pattern(
+                    value.substring(0, value.lastIndexOf('-')), LabelMatcher::literal)
+                : literal(value))
         .collect(Collectors.joining("|"));
   }
 
@@ -71,13 +70,12 @@ public record LabelMatcher(String label, List<String> values) {
     StringBuilder escaped = new StringBuilder();
     value
         .chars()
-        .forEach(
-            c -> {
-              if (SPECIAL.indexOf(c) >= 0) {
-                escaped.append('\\');
-              }
-              escaped.append((char) c);
-            });
+        .forEach(c -> {
+          if (SPECIAL.indexOf(c) >= 0) {
+            escaped.append('\\');
+          }
+          escaped.append((char) c);
+        });
     return escaped.toString();
   }
 }

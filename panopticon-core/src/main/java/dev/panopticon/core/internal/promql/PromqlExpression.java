@@ -51,10 +51,9 @@ public sealed interface PromqlExpression extends Span {
   default boolean uses(String... names) {
     List<String> wanted = List.of(names);
     return all().stream()
-        .anyMatch(
-            part ->
-                (part instanceof Call call && wanted.contains(call.name().toLowerCase(Locale.ROOT)))
-                    || (part instanceof Binary binary && wanted.contains(binary.operator())));
+        .anyMatch(part ->
+            (part instanceof Call call && wanted.contains(call.name().toLowerCase(Locale.ROOT)))
+                || (part instanceof Binary binary && wanted.contains(binary.operator())));
   }
 
   /** Returns whether the result is a scalar: one number without labels. */
@@ -79,17 +78,18 @@ public sealed interface PromqlExpression extends Span {
     while (!open.isEmpty()) {
       PromqlExpression next = open.pop();
       switch (next) {
-case Selector _ -> {
-        return false;
-      }
-case Call call when call.isAggregation() || call.name().equals("scalar") -> {
-        if (call.grouping().isPresent()) {
+        case Selector _ -> {
           return false;
         }
+        case Call call when call.isAggregation() || call.name().equals("scalar") -> {
+          if (call.grouping().isPresent()) {
+            return false;
+          }
+        }
+        case Binary set when Precedence.of(set.operator()) == Precedence.AND ->
+            open.push(set.left());
+        default -> next.operands().forEach(open::push);
       }
-case Binary set when Precedence.of(set.operator()) == Precedence.AND -> open.push(set.left());
-default -> next.operands().forEach(open::push);
-}
     }
     return true;
   }
@@ -153,12 +153,11 @@ default -> next.operands().forEach(open::push);
     public List<String> names() {
       return name()
           .map(List::of)
-          .orElseGet(
-              () ->
-                  matchers().stream()
-                      .filter(one -> one.selectsBy(Matcher.NAME))
-                      .map(Matcher::value)
-                      .toList());
+          .orElseGet(() ->
+              matchers().stream()
+                  .filter(one -> one.selectsBy(Matcher.NAME))
+                  .map(Matcher::value)
+                  .toList());
     }
 
     /** Returns whether it selects this metric, in any notation. */

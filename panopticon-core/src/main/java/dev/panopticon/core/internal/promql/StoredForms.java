@@ -128,9 +128,8 @@ public final class StoredForms {
       return List.of();
     }
     return facts.parsed().stream()
-        .flatMap(
-            parsed ->
-                parsed.root().all().stream().flatMap(part -> Reading.of(parsed, part).stream()))
+        .flatMap(parsed ->
+            parsed.root().all().stream().flatMap(part -> Reading.of(parsed, part).stream()))
         .toList();
   }
 
@@ -208,12 +207,11 @@ public final class StoredForms {
         all.add(new Alternative(form, "histogram_%s(%s)".formatted(part, whole)));
       }
       bound()
-          .map(
-              bound ->
-                  below(
-                      bound,
-                      "histogram_fraction(-Inf, %s, %s)".formatted(bound, whole),
-                      "histogram_count(%s)".formatted(whole)))
+          .map(bound ->
+              below(
+                  bound,
+                  "histogram_fraction(-Inf, %s, %s)".formatted(bound, whole),
+                  "histogram_count(%s)".formatted(whole)))
           .ifPresent(bucket -> all.add(new Alternative(form, bucket)));
     }
 

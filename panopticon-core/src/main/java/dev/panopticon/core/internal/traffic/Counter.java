@@ -75,32 +75,30 @@ public record Counter(String text) {
   public Counter bucket(BigDecimal seconds) {
     ParsedQuery count = parsed();
     return new Counter(
-        count.withSelectors(
-            selector -> {
-              String bound = seconds.movePointRight(isInMillis(selector) ? 3 : 0).toPlainString();
-              String matcher = bound.contains(".") ? "le=\"%s\"" : "le=~\"%1$s|%1$s[.]0\"";
-              String buckets =
-                  selector
-                      .name()
-                      .map(name -> count.renamed(selector, name.replaceFirst("_count$", "_bucket")))
-                      .orElse(count.text(selector));
-              return ParsedQuery.addMatchers(matcher.formatted(bound), buckets);
-            }));
+        count.withSelectors(selector -> {
+          String bound = seconds.movePointRight(isInMillis(selector) ? 3 : 0).toPlainString();
+          String matcher = bound.contains(".") ? "le=\"%s\"" : "le=~\"%1$s|%1$s[.]0\"";
+          String buckets =
+              selector
+                  .name()
+                  .map(name -> count.renamed(selector, name.replaceFirst("_count$", "_bucket")))
+                  .orElse(count.text(selector));
+          return ParsedQuery.addMatchers(matcher.formatted(bound), buckets);
+        }));
   }
 
   private Counter withSuffix(String suffix) {
     ParsedQuery histogram = parsed();
     return new Counter(
-        histogram.withSelectors(
-            selector -> {
-              String name = selector.metric().orElse("");
-              if (name.isEmpty() || name.matches(".*_(sum|count|bucket)")) {
-                throw new IllegalArgumentException(
-                    "write the name of the histogram without _sum, _count or _bucket, such as"
-                        + " http_request_duration_seconds{job=\"shop\"}");
-              }
-              return histogram.renamed(selector, name + suffix);
-            }));
+        histogram.withSelectors(selector -> {
+          String name = selector.metric().orElse("");
+          if (name.isEmpty() || name.matches(".*_(sum|count|bucket)")) {
+            throw new IllegalArgumentException(
+                "write the name of the histogram without _sum, _count or _bucket, such as"
+                    + " http_request_duration_seconds{job=\"shop\"}");
+          }
+          return histogram.renamed(selector, name + suffix);
+        }));
   }
 
   /** Returns the expression with a function applied to a range of each selector. */

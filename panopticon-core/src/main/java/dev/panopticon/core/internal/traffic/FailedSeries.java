@@ -110,14 +110,11 @@ public record FailedSeries(List<Selection> selections) {
   public boolean mayInclude(String code) {
     return selections.isEmpty()
         || selections.stream()
-            .anyMatch(
-                one ->
-                    one.conditions().stream()
-                        .allMatch(
-                            condition ->
-                                !condition.isImpossible()
-                                    && (!condition.isOfHttpCodes()
-                                        || condition.matchesStatus(code))));
+            .anyMatch(one ->
+                one.conditions().stream()
+                    .allMatch(condition ->
+                        !condition.isImpossible()
+                            && (!condition.isOfHttpCodes() || condition.matchesStatus(code))));
   }
 
   /** Returns the reason why a pattern for status codes matches none, if there is such a pattern. */
@@ -125,10 +122,9 @@ public record FailedSeries(List<Selection> selections) {
     return conditions()
         .filter(LabelCondition::isImpossible)
         .findFirst()
-        .map(
-            one ->
-                "%s: no status code matches %s; write one like 5xx, 500-504 or [429, 503]"
-                    .formatted(CANNOT_SEE, Text.visible(one.toString())));
+        .map(one ->
+            "%s: no status code matches %s; write one like 5xx, 500-504 or [429, 503]"
+                .formatted(CANNOT_SEE, Text.visible(one.toString())));
   }
 
   /**

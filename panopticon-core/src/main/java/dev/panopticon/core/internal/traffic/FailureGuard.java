@@ -24,11 +24,8 @@ public record FailureGuard(
   /** Returns why the check cannot see failures. A check that does see some is rated by them. */
   public Optional<String> objection(Snapshot snapshot) {
     return impossibility
-        .or(
-            () ->
-                probe
-                    .filter(query -> isPositive(snapshot.answer(query)))
-                    .map(query -> series.misfit()))
+        .or(() ->
+            probe.filter(query -> isPositive(snapshot.answer(query))).map(query -> series.misfit()))
         .filter(reason -> !isPositive(snapshot.answer(failures)));
   }
 
@@ -42,9 +39,8 @@ public record FailureGuard(
     return new FailureGuard(
         new FailedSeries(
             series.selections().stream()
-                .map(
-                    one ->
-                        new FailedSeries.Selection(change.apply(one.counter()), one.conditions()))
+                .map(one ->
+                    new FailedSeries.Selection(change.apply(one.counter()), one.conditions()))
                 .toList()),
         probe.map(one -> Query.of(change.apply(one.text()))),
         impossibility,

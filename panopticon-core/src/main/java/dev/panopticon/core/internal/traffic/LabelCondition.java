@@ -155,9 +155,8 @@ public final class LabelCondition {
         wanted()
             .map(value -> value.replaceAll(" (or|and|to) ", " "))
             .filter(value -> !LETTER.matcher(value).find())
-            .anyMatch(
-                value ->
-                    CODE_LIKE.matcher(value).find() || (isHttp && value.matches("\\^?[1-5]\\D+")));
+            .anyMatch(value ->
+                CODE_LIKE.matcher(value).find() || (isHttp && value.matches("\\^?[1-5]\\D+")));
     return isMeant
         && OF_STATUS.matcher(label).find()
         && !OF_FAILURES.matcher(label).find()
@@ -202,9 +201,8 @@ public final class LabelCondition {
     return Optional.of(words)
         .filter(all -> !all.isEmpty())
         .map(all -> all.replaceAll("_|(?<=[a-z])(?=[A-Z])", "_?"))
-        .map(
-            loose ->
-                "%1$s=~\"(?i)(%2$s)\",%1$s!~\"%3$s\"".formatted(Names.label(label), loose, words));
+        .map(loose ->
+            "%1$s=~\"(?i)(%2$s)\",%1$s!~\"%3$s\"".formatted(Names.label(label), loose, words));
   }
 
   /** Returns the matchers as PromQL. */

@@ -36,9 +36,8 @@ class SeriesNotationTest {
           """)
   void points_areExpanded(String text, String expected) {
     assertThat(SeriesNotation.points(text))
-        .map(
-            point ->
-                point instanceof SeriesNotation.Point.Value one ? "" + one.value() : "" + point)
+        .map(point ->
+            point instanceof SeriesNotation.Point.Value one ? "" + one.value() : "" + point)
         .containsExactly(expected.split(" ", -1));
   }
 

@@ -101,12 +101,11 @@ public final class HistogramQueries implements Function<Set<Query>, Map<Query, A
       }
     }
     AnswerMaps.ask(send, extended)
-        .forEach(
-            (query, answer) -> {
-              if (!lacksNativeHistograms(answer)) {
-                answers.put(query, answer);
-              }
-            });
+        .forEach((query, answer) -> {
+          if (!lacksNativeHistograms(answer)) {
+            answers.put(query, answer);
+          }
+        });
     return answers;
   }
 

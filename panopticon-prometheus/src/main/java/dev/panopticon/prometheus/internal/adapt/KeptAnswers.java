@@ -126,17 +126,15 @@ public final class KeptAnswers {
         }
       }
       start(server, due)
-          .forEach(
-              (batch, sent) -> {
-                CompletableFuture<?> kept =
-                    sent.thenAccept(
-                        answers -> {
-                          keep(batch, server.ages(), own, answers, asked);
-                          fresh.putAll(answers);
-                        });
-                batch.forEach(query -> Objects.requireNonNull(own.get(query)).running = kept);
-                awaited.add(kept);
-              });
+          .forEach((batch, sent) -> {
+            CompletableFuture<?> kept =
+                sent.thenAccept(answers -> {
+                  keep(batch, server.ages(), own, answers, asked);
+                  fresh.putAll(answers);
+                });
+            batch.forEach(query -> Objects.requireNonNull(own.get(query)).running = kept);
+            awaited.add(kept);
+          });
     }
     Answer unfinished =
         server
@@ -177,11 +175,10 @@ public final class KeptAnswers {
           new LinkedHashSet<>(
               ofTraffic.subList(from, Math.min(ofTraffic.size(), from + BATCH_SIZE)));
       last =
-          last.thenCompose(
-              before ->
-                  AnswerMaps.failLike(before, batch)
-                      .map(CompletableFuture::completedFuture)
-                      .orElseGet(() -> server.start().apply(batch)));
+          last.thenCompose(before ->
+              AnswerMaps.failLike(before, batch)
+                  .map(CompletableFuture::completedFuture)
+                  .orElseGet(() -> server.start().apply(batch)));
       batches.put(batch, last);
     }
     Set<Query> others = new LinkedHashSet<>(queries);

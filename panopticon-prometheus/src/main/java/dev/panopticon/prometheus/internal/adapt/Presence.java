@@ -40,10 +40,9 @@ record Presence(List<String> metrics) {
     String pushes = metrics.equals(List.of(PUSH_TIME)) ? "changes" : "count_over_time";
     String series =
         metrics.stream()
-            .map(
-                name ->
-                    "(max_over_time(%1$s(%2$s{%3$s}[%4$ds])[1h:1m]) == 1 and %1$s(%2$s{%3$s}[1h]) > 1)"
-                        .formatted(pushes, name, matchers, MAX_AGE_SECONDS))
+            .map(name ->
+                "(max_over_time(%1$s(%2$s{%3$s}[%4$ds])[1h:1m]) == 1 and %1$s(%2$s{%3$s}[1h]) > 1)"
+                    .formatted(pushes, name, matchers, MAX_AGE_SECONDS))
             .collect(Collectors.joining(" or "));
     return named("group by (instance) (%s)".formatted(series));
   }

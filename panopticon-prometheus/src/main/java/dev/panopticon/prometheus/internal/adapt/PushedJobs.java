@@ -166,10 +166,9 @@ public final class PushedJobs implements Function<Set<Query>, Map<Query, Answer>
     return Query.of(
         Stream.concat(Stream.of(UP, Presence.PUSH_TIME, Presence.TARGET_INFO), ownMetrics.stream())
             .distinct()
-            .map(
-                name ->
-                    "label_replace(count(last_over_time(%1$s{%2$s}[1h])), \"%3$s\", \"%1$s\", \"\", \"\")"
-                        .formatted(name, String.join(",", up), METRIC))
+            .map(name ->
+                "label_replace(count(last_over_time(%1$s{%2$s}[1h])), \"%3$s\", \"%1$s\", \"\", \"\")"
+                    .formatted(name, String.join(",", up), METRIC))
             .collect(Collectors.joining(" or ")));
   }
 
@@ -223,73 +222,65 @@ public final class PushedJobs implements Function<Set<Query>, Map<Query, Answer>
 
   /** Names the samples of the queries that select only a job with an unnamed instance. */
   private void nameUnnamed(Map<Query, List<String>> missing, Map<Query, Answer> answers) {
-    missing.forEach(
-        (query, up) -> {
-          if (answers.get(query) instanceof Answer.Samples present
-              && UnnamedInstance.isIn(present)) {
-            unnamed.add(job(up));
-          }
-        });
+    missing.forEach((query, up) -> {
+      if (answers.get(query) instanceof Answer.Samples present && UnnamedInstance.isIn(present)) {
+        unnamed.add(job(up));
+      }
+    });
     if (unnamed.isEmpty()) {
       return;
     }
-    answers.replaceAll(
-        (query, answer) -> {
-          List<PromqlExpression> parts = parts(QueryFacts.of(query.text()).withoutExcuseOfDown());
-          List<String> selected =
-              parts.stream()
-                  .filter(Selector.class::isInstance)
-                  .map(part -> job(matchers((Selector) part)))
-                  .toList();
-          return !selected.isEmpty()
-                  && unnamed.containsAll(selected)
-                  && UnnamedInstance.isKeptBy(parts)
-              ? UnnamedInstance.name(answer)
-              : answer;
-        });
+    answers.replaceAll((query, answer) -> {
+      List<PromqlExpression> parts = parts(QueryFacts.of(query.text()).withoutExcuseOfDown());
+      List<String> selected =
+          parts.stream()
+              .filter(Selector.class::isInstance)
+              .map(part -> job(matchers((Selector) part)))
+              .toList();
+      return !selected.isEmpty() && unnamed.containsAll(selected) && UnnamedInstance.isKeptBy(parts)
+          ? UnnamedInstance.name(answer)
+          : answer;
+    });
   }
 
   private void nameStopped(Map<Query, List<String>> missing, Map<Query, Answer> answers) {
     Map<Query, List<String>> stopped = new LinkedHashMap<>();
     ask(missing, Presence::lastUp)
-        .forEach(
-            (query, past) -> {
-              if (past instanceof Answer.Samples seen
-                  && answers.get(query) instanceof Answer.Samples present) {
-                stopped.put(query, stopped(present, seen.samples()));
-              }
-            });
+        .forEach((query, past) -> {
+          if (past instanceof Answer.Samples seen
+              && answers.get(query) instanceof Answer.Samples present) {
+            stopped.put(query, stopped(present, seen.samples()));
+          }
+        });
     stopped.values().removeIf(List::isEmpty);
     Map<Query, List<String>> incomplete = new LinkedHashMap<>(missing);
     incomplete.keySet().retainAll(stopped.keySet());
     Map<Query, Answer> rare = ask(incomplete, Presence::rare);
-    stopped.forEach(
-        (query, names) -> {
-          boolean isRare =
-              rare.get(query) instanceof Answer.Samples slow
-                  && slow.samples().stream().map(PushedJobs::instance).anyMatch(names::contains);
-          if (answers.get(query) instanceof Answer.Samples present) {
-            List<String> warnings = new ArrayList<>(present.warnings());
-            warnings.add(
-                Text.list(names.stream().map(Text::visible).toList(), MAX_NAMED)
-                    + " stopped pushing within the last hour"
-                    + (isRare ? TOO_RARE : ""));
-            answers.put(query, new Answer.Samples(present.samples(), warnings, present.missing()));
-          }
-        });
+    stopped.forEach((query, names) -> {
+      boolean isRare =
+          rare.get(query) instanceof Answer.Samples slow
+              && slow.samples().stream().map(PushedJobs::instance).anyMatch(names::contains);
+      if (answers.get(query) instanceof Answer.Samples present) {
+        List<String> warnings = new ArrayList<>(present.warnings());
+        warnings.add(
+            Text.list(names.stream().map(Text::visible).toList(), MAX_NAMED)
+                + " stopped pushing within the last hour"
+                + (isRare ? TOO_RARE : ""));
+        answers.put(query, new Answer.Samples(present.samples(), warnings, present.missing()));
+      }
+    });
   }
 
   /** Asks a question about each of these jobs that pushes. */
   private Map<Query, Answer> ask(
       Map<Query, List<String>> jobs, BiFunction<Presence, String, String> question) {
     Map<Query, Query> queries = new LinkedHashMap<>();
-    jobs.forEach(
-        (query, up) -> {
-          Presence presence = pushed.get(up);
-          if (presence != null) {
-            queries.put(query, Query.of(question.apply(presence, String.join(",", up))));
-          }
-        });
+    jobs.forEach((query, up) -> {
+      Presence presence = pushed.get(up);
+      if (presence != null) {
+        queries.put(query, Query.of(question.apply(presence, String.join(",", up))));
+      }
+    });
     return AnswerMaps.ask(send, queries);
   }
 

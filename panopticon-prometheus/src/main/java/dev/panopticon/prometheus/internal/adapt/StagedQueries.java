@@ -39,16 +39,15 @@ public record StagedQueries(QueryPlan plan, QueryAges ages) {
     for (Stage stage : Stage.values()) {
       Set<Query> due = new LinkedHashSet<>();
       plan.needs(stage, current)
-          .forEach(
-              (query, age) -> {
-                Age before = asked.get(query);
-                if ((before == null || age.compareTo(before) < 0)
-                    && !(answers.get(query) instanceof Answer.Failed)) {
-                  asked.put(query, age);
-                  ages.accept(query, age);
-                  due.add(query);
-                }
-              });
+          .forEach((query, age) -> {
+            Age before = asked.get(query);
+            if ((before == null || age.compareTo(before) < 0)
+                && !(answers.get(query) instanceof Answer.Failed)) {
+              asked.put(query, age);
+              ages.accept(query, age);
+              due.add(query);
+            }
+          });
       if (!due.isEmpty()) {
         answers.putAll(AnswerMaps.failLike(answers, due).orElseGet(() -> send.apply(due)));
         current = read.apply(answers);

@@ -65,15 +65,14 @@ public final class StagedRange {
           .forEach((query, age) -> needed.merge(query, age, Age::stricter));
     }
     Map<Age, Set<Query>> due = new EnumMap<>(Age.class);
-    needed.forEach(
-        (query, allowed) -> {
-          Age age = allowed.refresh().compareTo(steps.step()) > 0 ? allowed : Age.NOW;
-          Age before = asked.get(query);
-          if (before == null || age.compareTo(before) < 0) {
-            asked.put(query, age);
-            due.computeIfAbsent(age, first -> new LinkedHashSet<>()).add(query);
-          }
-        });
+    needed.forEach((query, allowed) -> {
+      Age age = allowed.refresh().compareTo(steps.step()) > 0 ? allowed : Age.NOW;
+      Age before = asked.get(query);
+      if (before == null || age.compareTo(before) < 0) {
+        asked.put(query, age);
+        due.computeIfAbsent(age, first -> new LinkedHashSet<>()).add(query);
+      }
+    });
     return due;
   }
 

@@ -23,15 +23,12 @@ final class UnnamedInstance {
   /** Returns whether no aggregation among the parts of a query drops the instance. */
   static boolean isKeptBy(List<PromqlExpression> parts) {
     return parts.stream()
-        .allMatch(
-            part ->
-                !(part instanceof Call call && call.isAggregation())
-                    || call.grouping()
-                        .filter(
-                            by ->
-                                by.keyword().equalsIgnoreCase("by")
-                                    == by.labels().contains(INSTANCE))
-                        .isPresent());
+        .allMatch(part ->
+            !(part instanceof Call call && call.isAggregation())
+                || call.grouping()
+                    .filter(
+                        by -> by.keyword().equalsIgnoreCase("by") == by.labels().contains(INSTANCE))
+                    .isPresent());
   }
 
   static Answer name(Answer answer) {

@@ -124,14 +124,12 @@ public final class ActiveAlerts {
       incidents.forgetAcknowledgements();
     }
     // Alertmanager has not reported an end that it never got, or that was under any silence.
-    resolved.forEach(
-        (name, end) -> {
-          if ((isUnsent(end, now) || silenced.contains(name))
-              && firing.keySet().stream()
-                  .noneMatch(one -> one.component().equals(name.component()))) {
-            incidents.endedUnreported(name.component(), end.at());
-          }
-        });
+    resolved.forEach((name, end) -> {
+      if ((isUnsent(end, now) || silenced.contains(name))
+          && firing.keySet().stream().noneMatch(one -> one.component().equals(name.component()))) {
+        incidents.endedUnreported(name.component(), end.at());
+      }
+    });
     endedLate.retainAll(resolved.keySet());
     resolved.values().stream()
         .filter(end -> isUnsent(end, now))
@@ -175,11 +173,10 @@ public final class ActiveAlerts {
     firing.clear();
     firing.putAll(wanted);
     reported.keySet().retainAll(firing.keySet());
-    firing.forEach(
-        (name, alert) ->
-            reported
-                .computeIfAbsent(name, first -> new HashSet<>())
-                .addAll(alert.evidence().checks().keySet()));
+    firing.forEach((name, alert) ->
+        reported
+            .computeIfAbsent(name, first -> new HashSet<>())
+            .addAll(alert.evidence().checks().keySet()));
     silenced.removeIf(name -> !firing.containsKey(name) && !resolved.containsKey(name));
   }
 

@@ -108,20 +108,19 @@ record Alert(
       String storm = labels.getOrDefault(STORM, "");
       Optional<Instant> stormSince = time(storm.substring(storm.indexOf('@') + 1));
       return Stream.of(Rating.WARNING, Rating.UNKNOWN, Rating.CRITICAL)
-          .map(
-              severity ->
-                  new Name(
-                      cluster,
-                      component,
-                      severity,
-                      new Incident.Grouping(
-                          stormSince.isPresent() ? storm : group,
-                          node.isEmpty() ? List.of() : List.of(node.split(",", -1)),
-                          labels.getOrDefault("cause", ""),
-                          group,
-                          stormSince),
-                      time(labels.getOrDefault("reopened", "")),
-                      custom))
+          .map(severity ->
+              new Name(
+                  cluster,
+                  component,
+                  severity,
+                  new Incident.Grouping(
+                      stormSince.isPresent() ? storm : group,
+                      node.isEmpty() ? List.of() : List.of(node.split(",", -1)),
+                      labels.getOrDefault("cause", ""),
+                      group,
+                      stormSince),
+                  time(labels.getOrDefault("reopened", "")),
+                  custom))
           .filter(name -> name.labels().equals(labels) && !name.nodes().contains(""))
           .findFirst();
     }

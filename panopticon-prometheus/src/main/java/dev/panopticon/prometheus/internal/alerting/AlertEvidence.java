@@ -47,10 +47,8 @@ record AlertEvidence(Map<String, Rating> checks, Map<String, List<String>> targe
   /** Returns a line for each target, such as {@code reachable: https://example.org}. */
   String targetsText() {
     return targets.entrySet().stream()
-        .flatMap(
-            check ->
-                check.getValue().stream()
-                    .map(target -> check.getKey() + ": " + Text.visible(target)))
+        .flatMap(check ->
+            check.getValue().stream().map(target -> check.getKey() + ": " + Text.visible(target)))
         .collect(Collectors.joining("\n"));
   }
 

@@ -76,9 +76,8 @@ final class AlertJson {
           AlertEvidence.parse(annotations.get("checks").text(), annotations.get("targets").text());
       List<String> custom = List.of(annotations.get(RULE_LABELS).text().split(", ", -1));
       Alert.Name.of(labels, custom)
-          .flatMap(
-              name ->
-                  alert.get("startsAt").instant().map(at -> new Alert(name, at, notes, evidence)))
+          .flatMap(name ->
+              alert.get("startsAt").instant().map(at -> new Alert(name, at, notes, evidence)))
           .map(one -> one.seen(annotations.get("last_seen").instant().orElse(Instant.EPOCH)))
           .map(one -> one.withOnlySender(annotations.get("only_sender").instant()))
           .ifPresent(alerts::add);

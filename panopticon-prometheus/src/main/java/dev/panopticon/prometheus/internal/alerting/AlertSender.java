@@ -221,12 +221,11 @@ public final class AlertSender {
   /** A proxy may have added labels. */
   private List<Alert> missing(List<Alert> sent) {
     return sent.stream()
-        .filter(
-            alert -> {
-              Set<Map.Entry<String, String>> own = alert.name().labels().entrySet();
-              return stored.isPresent()
-                  && stored.get().stream().noneMatch(labels -> labels.entrySet().containsAll(own));
-            })
+        .filter(alert -> {
+          Set<Map.Entry<String, String>> own = alert.name().labels().entrySet();
+          return stored.isPresent()
+              && stored.get().stream().noneMatch(labels -> labels.entrySet().containsAll(own));
+        })
         .toList();
   }
 

@@ -25,11 +25,10 @@ public record AlertmanagerStatus(Optional<Instant> startedAt, Optional<Duration>
   public static AlertmanagerStatus parse(String json) {
     return JsonValue.array("[" + json + "]").orElse(List.of()).stream()
         .findFirst()
-        .map(
-            status ->
-                new AlertmanagerStatus(
-                    status.get("uptime").instant(),
-                    groupInterval(status.get("config").get("original").text())))
+        .map(status ->
+            new AlertmanagerStatus(
+                status.get("uptime").instant(),
+                groupInterval(status.get("config").get("original").text())))
         .orElse(UNKNOWN);
   }
 

@@ -132,14 +132,12 @@ final class DeliveredIncidents {
   /** Returns whether an alert that Alertmanager lacks reports the same as one that it has. */
   boolean wouldRepeat(Alert found, Predicate<Incident.Alert> isUnlisted) {
     return incidents.stream()
-        .anyMatch(
-            incident ->
-                incident.alerts().stream()
-                    .anyMatch(
-                        own ->
-                            own.severity() == found.severity()
-                                && isUnlisted.test(own)
-                                && found.asFound().matches(incident, own)));
+        .anyMatch(incident ->
+            incident.alerts().stream()
+                .anyMatch(own ->
+                    own.severity() == found.severity()
+                        && isUnlisted.test(own)
+                        && found.asFound().matches(incident, own)));
   }
 
   /**

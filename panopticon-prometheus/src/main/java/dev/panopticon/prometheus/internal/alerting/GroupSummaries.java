@@ -49,18 +49,15 @@ final class GroupSummaries {
     Map<String, List<Alert>> resolved =
         byGroup(notice.resolved().stream().map(ActiveAlerts.Resolved::alert));
     byGroup(notice.firing().stream())
-        .forEach(
-            (group, alerts) ->
-                summaries.put(
-                    group, steady(group, alerts, resolved.getOrDefault(group, List.of()), now)));
+        .forEach((group, alerts) ->
+            summaries.put(
+                group, steady(group, alerts, resolved.getOrDefault(group, List.of()), now)));
     return notice
         .withFiring(notice.firing().stream().map(alert -> with(summaries, alert)).toList())
         .withResolved(
             notice.resolved().stream()
-                .map(
-                    one ->
-                        new ActiveAlerts.Resolved(
-                            with(summaries, one.alert()), one.at(), one.change()))
+                .map(one ->
+                    new ActiveAlerts.Resolved(with(summaries, one.alert()), one.at(), one.change()))
                 .toList());
   }
 

@@ -46,14 +46,12 @@ final class IncidentAlerts {
     List<Failure> failures = texts.failures(incident, alert);
     Optional<Alert> open = Optional.ofNullable(before.get(name));
     Optional<Alert> last =
-        open.or(
-            () ->
-                before.values().stream()
-                    .filter(
-                        one ->
-                            one.name().component().equals(name.component())
-                                && one.name().group().equals(name.group()))
-                    .findFirst());
+        open.or(() ->
+            before.values().stream()
+                .filter(one ->
+                    one.name().component().equals(name.component())
+                        && one.name().group().equals(name.group()))
+                .findFirst());
     // A milder alert keeps the start, or group_wait would let it arrive after the end of the page.
     Instant start =
         open.or(() -> last.filter(one -> one.name().severity().isWorseThan(alert.severity())))
@@ -97,10 +95,9 @@ final class IncidentAlerts {
         alert.severity() == Rating.CRITICAL
             && Optional.ofNullable(
                     round.state().subjects().get(Subject.component(alert.component())))
-                .filter(
-                    one ->
-                        one.standing().since().isBefore(alert.since())
-                            || one.before().map(Standing::rating).orElse(null) == Rating.UNKNOWN)
+                .filter(one ->
+                    one.standing().since().isBefore(alert.since())
+                        || one.before().map(Standing::rating).orElse(null) == Rating.UNKNOWN)
                 .isPresent();
     return failures.stream()
         .filter(one -> isLate)

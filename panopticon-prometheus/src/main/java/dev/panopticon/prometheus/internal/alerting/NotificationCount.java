@@ -70,9 +70,8 @@ public final class NotificationCount implements Consumer<Round> {
   /** Returns the check that has failed last. */
   private static String subject(Incident.Alert alert, Incident incident) {
     return incident.failures().stream()
-        .filter(
-            one ->
-                one.place().component().equals(alert.component()) && !one.place().check().isEmpty())
+        .filter(one ->
+            one.place().component().equals(alert.component()) && !one.place().check().isEmpty())
         .filter(one -> one.lasts() && one.severity() == alert.severity())
         .max(Comparator.comparing(one -> one.course().returnedAt()))
         .map(one -> alert.component() + "/" + one.place().check())

@@ -131,15 +131,14 @@ final class OtherReplicas {
         notice.resolved().stream()
             .filter(one -> !replaced.contains(one.alert().name()))
             .filter(one -> !isOfSource(one.alert()) || !settings.isRecent(blindAt, now))
-            .filter(
-                one ->
-                    one.change() > acceptedChanges
-                        || firing.containsKey(one.alert().name())
-                        || waitingSince
-                            .getOrDefault(one.change(), one.at())
-                            .isAfter(ending.getOrDefault(one.alert().name().fault(), Instant.MAX))
-                        || (!groups.contains(one.alert().name().fault())
-                            && needsRepeating.test(one.alert().name())))
+            .filter(one ->
+                one.change() > acceptedChanges
+                    || firing.containsKey(one.alert().name())
+                    || waitingSince
+                        .getOrDefault(one.change(), one.at())
+                        .isAfter(ending.getOrDefault(one.alert().name().fault(), Instant.MAX))
+                    || (!groups.contains(one.alert().name().fault())
+                        && needsRepeating.test(one.alert().name())))
             .toList(),
         notice.heartbeat());
   }

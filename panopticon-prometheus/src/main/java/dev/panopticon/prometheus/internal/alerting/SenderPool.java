@@ -137,11 +137,10 @@ public final class SenderPool {
             !isEnded && next != null && System.nanoTime() - dueNanos > maxDelay.toNanos();
         return sender
             .problem()
-            .or(
-                () ->
-                    isLate
-                        ? Optional.of(server + " is too slow: alerts are waiting to be sent")
-                        : Optional.empty());
+            .or(() ->
+                isLate
+                    ? Optional.of(server + " is too slow: alerts are waiting to be sent")
+                    : Optional.empty());
       }
     }
 

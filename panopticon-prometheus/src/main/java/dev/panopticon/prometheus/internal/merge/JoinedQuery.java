@@ -39,10 +39,9 @@ public record JoinedQuery(List<MergedQuery> parts) {
     int count = (parts.size() + MAX_PARTS - 1) / MAX_PARTS;
     long size = parts.size();
     return IntStream.range(0, count)
-        .mapToObj(
-            i ->
-                new JoinedQuery(
-                    parts.subList((int) (size * i / count), (int) (size * (i + 1) / count))))
+        .mapToObj(i ->
+            new JoinedQuery(
+                parts.subList((int) (size * i / count), (int) (size * (i + 1) / count))))
         .toList();
   }
 

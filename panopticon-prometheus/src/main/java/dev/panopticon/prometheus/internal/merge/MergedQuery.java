@@ -130,14 +130,13 @@ public final class MergedQuery {
   private static Optional<Widened> widen(
       String text, List<Integer> indexes, Collection<String> values) {
     return QueryTemplate.parse(text)
-        .flatMap(
-            whole ->
-                Widening.of(
-                    whole,
-                    ValueMatcher.in(whole.selectors()).stream()
-                        .filter(matcher -> indexes.contains(matcher.index()))
-                        .toList(),
-                    values))
+        .flatMap(whole ->
+            Widening.of(
+                whole,
+                ValueMatcher.in(whole.selectors()).stream()
+                    .filter(matcher -> indexes.contains(matcher.index()))
+                    .toList(),
+                values))
         .filter(widened -> widened.text().getBytes(UTF_8).length <= StoreLimits.MAX_QUERY_BYTES);
   }
 

@@ -25,15 +25,14 @@ public final class Merges {
     }
     List<MergedQuery> all = new ArrayList<>();
     QueryTemplate.group(queries)
-        .forEach(
-            (template, members) -> {
-              Merged known = last.get(template);
-              if (known == null || !known.members().equals(members)) {
-                known = new Merged(members, MergedQuery.of(template, members));
-                last.put(template, known);
-              }
-              all.addAll(known.result());
-            });
+        .forEach((template, members) -> {
+          Merged known = last.get(template);
+          if (known == null || !known.members().equals(members)) {
+            known = new Merged(members, MergedQuery.of(template, members));
+            last.put(template, known);
+          }
+          all.addAll(known.result());
+        });
     return all;
   }
 }

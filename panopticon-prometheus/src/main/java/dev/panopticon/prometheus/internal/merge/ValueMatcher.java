@@ -78,9 +78,8 @@ record ValueMatcher(int index, Matcher written, String label, String value, Stri
    */
   private static boolean needsName(Selector selector, Matcher matcher) {
     return selector.matchers(matcher.label()).stream()
-        .anyMatch(
-            other ->
-                other.operator() == Matcher.Operator.MATCHES && other.value().equals("[^.].*"));
+        .anyMatch(other ->
+            other.operator() == Matcher.Operator.MATCHES && other.value().equals("[^.].*"));
   }
 
   private static boolean isUnambiguous(String value, String suffix) {

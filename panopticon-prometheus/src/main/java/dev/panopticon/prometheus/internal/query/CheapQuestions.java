@@ -85,19 +85,17 @@ final class CheapQuestions {
     Map<Query, Answer> given = send.apply(first);
     Map<Query, Answer> answers = new LinkedHashMap<>();
     sent.forEach((query, asked) -> answers.put(query, Objects.requireNonNull(given.get(asked))));
-    given.forEach(
-        (query, answer) -> {
-          if (!first.contains(query)) {
-            answers.put(query, answer); // the scrape times of a timed query
-          }
-        });
+    given.forEach((query, answer) -> {
+      if (!first.contains(query)) {
+        answers.put(query, answer); // the scrape times of a timed query
+      }
+    });
     Set<Query> open = new LinkedHashSet<>();
-    replaced.forEach(
-        (query, question) -> {
-          if (!question.isCalm(answers.get(query))) {
-            open.add(query);
-          }
-        });
+    replaced.forEach((query, question) -> {
+      if (!question.isCalm(answers.get(query))) {
+        open.add(query);
+      }
+    });
     if (!open.isEmpty()) {
       answers.putAll(AnswerMaps.failLike(given, open).orElseGet(() -> send.apply(open)));
     }
@@ -108,14 +106,13 @@ final class CheapQuestions {
     if (calm.size() >= MAX_REMEMBERED) {
       calm.clear();
     }
-    questions.forEach(
-        (query, question) -> {
-          if (question.isCalm(answers.get(query))) {
-            calm.add(query.hashCode());
-          } else {
-            calm.remove(query.hashCode());
-          }
-        });
+    questions.forEach((query, question) -> {
+      if (question.isCalm(answers.get(query))) {
+        calm.add(query.hashCode());
+      } else {
+        calm.remove(query.hashCode());
+      }
+    });
   }
 
   private static Optional<Question> question(Query query) {

@@ -111,10 +111,9 @@ public final class DataHistory {
     queries.add(JOBS);
     List<Snapshot> found = ask.apply(queries);
     open.entrySet()
-        .removeIf(
-            past ->
-                !part.apply(past.getValue()).stream()
-                    .allMatch(query -> isEmpty(found.get(past.getKey()).answer(query))));
+        .removeIf(past ->
+            !part.apply(past.getValue()).stream()
+                .allMatch(query -> isEmpty(found.get(past.getKey()).answer(query))));
     return found;
   }
 
@@ -123,12 +122,11 @@ public final class DataHistory {
     Set<Query> queries = all.answers().keySet();
     boolean hasSeries =
         queries.stream()
-            .anyMatch(
-                query ->
-                    all.answer(query) instanceof Answer.Samples found
-                        && !found.samples().isEmpty()
-                        && isReadNow.test(query)
-                        && !found.samples().get(0).labels().metric().isEmpty());
+            .anyMatch(query ->
+                all.answer(query) instanceof Answer.Samples found
+                    && !found.samples().isEmpty()
+                    && isReadNow.test(query)
+                    && !found.samples().get(0).labels().metric().isEmpty());
     return !hasSeries
         && all.with(AnswerMaps.of(queries.stream().filter(isReadNow).toList(), all::answer))
             .isEmpty();

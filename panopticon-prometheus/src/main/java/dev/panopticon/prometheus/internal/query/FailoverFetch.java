@@ -383,11 +383,8 @@ public final class FailoverFetch {
     /** Blames a rejected query only if all servers reject it. Otherwise it is just unanswered. */
     private Map<Query, Answer> answers(Attempt best) {
       Map<Query, Answer> answers = new LinkedHashMap<>(best.answers());
-      answers.replaceAll(
-          (query, answer) ->
-              isRejected(answer) && !isRejectedByAll(query)
-                  ? Answer.failed(cause(answer))
-                  : answer);
+      answers.replaceAll((query, answer) ->
+          isRejected(answer) && !isRejectedByAll(query) ? Answer.failed(cause(answer)) : answer);
       return answers;
     }
 
@@ -395,10 +392,9 @@ public final class FailoverFetch {
       return leftOut.isEmpty()
           && all.stream()
               .map(attempt -> attempt.answers().get(query))
-              .allMatch(
-                  answer ->
-                      answer instanceof Answer.Failed failed
-                          && failed.trouble() == Answer.Trouble.REJECTED);
+              .allMatch(answer ->
+                  answer instanceof Answer.Failed failed
+                      && failed.trouble() == Answer.Trouble.REJECTED);
     }
 
     private List<String> failuresBeside(Attempt best) {
@@ -441,9 +437,8 @@ public final class FailoverFetch {
       for (Attempt attempt : all) {
         attempt
             .answers()
-            .forEach(
-                (query, answer) ->
-                    causes.computeIfAbsent(query, q -> new LinkedHashSet<>()).add(cause(answer)));
+            .forEach((query, answer) ->
+                causes.computeIfAbsent(query, q -> new LinkedHashSet<>()).add(cause(answer)));
       }
       Map<Query, Answer> failures = new LinkedHashMap<>();
       causes.forEach((query, each) -> failures.put(query, Answer.failed(String.join("; ", each))));

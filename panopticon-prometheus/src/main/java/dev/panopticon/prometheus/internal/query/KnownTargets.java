@@ -99,17 +99,16 @@ public final class KnownTargets {
         answers.keySet().stream()
             .flatMap(query -> ScrapedJobs.ofUp(query).stream())
             .anyMatch(up -> ScrapedJobs.job(up).isEmpty());
-    answers.replaceAll(
-        (query, answer) ->
-            lacksStore(answer)
-                    && answer instanceof Answer.Samples some
-                    && harmless.containsAll(some.warnings())
-                    && (listsAllJobs
-                        || !some.samples().isEmpty()
-                        || !jobs.of(query).isEmpty()
-                        || QueryFacts.of(query.text()).jobs().isEmpty())
-                ? new Answer.Samples(some.samples(), some.warnings())
-                : answer);
+    answers.replaceAll((query, answer) ->
+        lacksStore(answer)
+                && answer instanceof Answer.Samples some
+                && harmless.containsAll(some.warnings())
+                && (listsAllJobs
+                    || !some.samples().isEmpty()
+                    || !jobs.of(query).isEmpty()
+                    || QueryFacts.of(query.text()).jobs().isEmpty())
+            ? new Answer.Samples(some.samples(), some.warnings())
+            : answer);
     return snapshot.with(answers);
   }
 

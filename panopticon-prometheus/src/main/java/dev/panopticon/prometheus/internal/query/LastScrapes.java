@@ -64,12 +64,11 @@ final class LastScrapes {
     return !newest.isEmpty()
         && times(RESUMED, jobs, job -> now).isEmpty()
         && millis(INTERVAL, jobs, job -> now).entrySet().stream()
-            .noneMatch(
-                interval ->
-                    newest
-                        .getOrDefault(interval.getKey(), now)
-                        .plusMillis(interval.getValue() * 5 / 4)
-                        .isBefore(now));
+            .noneMatch(interval ->
+                newest
+                    .getOrDefault(interval.getKey(), now)
+                    .plusMillis(interval.getValue() * 5 / 4)
+                    .isBefore(now));
   }
 
   /** Returns whether the server has said that a job is not {@linkplain #visible visible}. */
@@ -87,10 +86,9 @@ final class LastScrapes {
     Map<String, Instant> last = lastBefore(jobs, job -> now);
     return last.values().stream()
         .max(Instant::compareTo)
-        .filter(
-            end ->
-                end.plus(UNMARKED).isBefore(now)
-                    && !times(NEWEST, last.keySet(), job -> end.plus(UNMARKED)).isEmpty());
+        .filter(end ->
+            end.plus(UNMARKED).isBefore(now)
+                && !times(NEWEST, last.keySet(), job -> end.plus(UNMARKED)).isEmpty());
   }
 
   /**
@@ -103,12 +101,11 @@ final class LastScrapes {
     Map<String, Instant> starts = lastBefore(ends.keySet(), within);
     Map<String, Gap> gaps = new HashMap<>();
     intervals(starts.keySet(), job -> minute(of(job, starts)).plusMillis(1))
-        .forEach(
-            (job, interval) -> {
-              if (of(job, starts).plus(interval).plus(limit).isBefore(of(job, ends))) {
-                gaps.put(job, new Gap(of(job, ends), interval));
-              }
-            });
+        .forEach((job, interval) -> {
+          if (of(job, starts).plus(interval).plus(limit).isBefore(of(job, ends))) {
+            gaps.put(job, new Gap(of(job, ends), interval));
+          }
+        });
     Function<String, Instant> unmarked =
         job -> Collections.min(List.of(within.apply(job), minute(of(job, starts).plus(UNMARKED))));
     gaps.keySet().retainAll(times(NEWEST, gaps.keySet(), unmarked).keySet());
@@ -165,15 +162,12 @@ final class LastScrapes {
       Map<Query, Answer> found = server.ask(asked.getKey(), asked.getValue().keySet());
       asked
           .getValue()
-          .forEach(
-              (own, job) -> {
-                if (found.get(own) instanceof Answer.Samples answer) {
-                  answers.putIfAbsent(own, answer);
-                  answer
-                      .samples()
-                      .forEach(sample -> values.put(job, Math.round(sample.value() * 1e3)));
-                }
-              });
+          .forEach((own, job) -> {
+            if (found.get(own) instanceof Answer.Samples answer) {
+              answers.putIfAbsent(own, answer);
+              answer.samples().forEach(sample -> values.put(job, Math.round(sample.value() * 1e3)));
+            }
+          });
     }
     return values;
   }

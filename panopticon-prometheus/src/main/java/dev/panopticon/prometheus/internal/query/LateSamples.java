@@ -89,11 +89,10 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
   /** Returns a past snapshot in which gaps have no data, unlike a server that fails now. */
   public static Snapshot asPast(Snapshot snapshot) {
     Map<Query, Answer> answers = new LinkedHashMap<>(snapshot.answers());
-    answers.replaceAll(
-        (query, answer) ->
-            answer instanceof Answer.Failed failed && failed.gap() != Answer.Gap.NONE
-                ? withoutData(failed)
-                : answer);
+    answers.replaceAll((query, answer) ->
+        answer instanceof Answer.Failed failed && failed.gap() != Answer.Gap.NONE
+            ? withoutData(failed)
+            : answer);
     return snapshot.with(answers);
   }
 
@@ -165,10 +164,9 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
         byTime.computeIfAbsent(time, first -> new LinkedHashSet<>()).add(query);
       }
     }
-    byTime.forEach(
-        (time, own) ->
-            next.ask(time, own)
-                .forEach((query, answer) -> answers.put(query, remarked(query, answer, time))));
+    byTime.forEach((time, own) ->
+        next.ask(time, own)
+            .forEach((query, answer) -> answers.put(query, remarked(query, answer, time))));
     return answers;
   }
 
@@ -180,11 +178,10 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
     return clusters.stream()
         .filter(cluster -> cluster.all().contains(job))
         .flatMap(cluster -> cluster.all().stream())
-        .anyMatch(
-            other ->
-                newest.containsKey(other)
-                    && !gaps.containsKey(other)
-                    && newest(other).isAfter(newest(job).plus(LIMIT)));
+        .anyMatch(other ->
+            newest.containsKey(other)
+                && !gaps.containsKey(other)
+                && newest(other).isAfter(newest(job).plus(LIMIT)));
   }
 
   /** Returns whether the window of a query has enough samples since the last gap of its job. */
@@ -194,12 +191,11 @@ public final class LateSamples implements Function<Set<Query>, Map<Query, Answer
       return true;
     }
     return ScrapedJobs.window(query)
-        .map(
-            window ->
-                (window.compareTo(ScrapedJobs.MAX_WINDOW) < 0
-                        && window.toMillis() <= FEW_SCRAPES * (double) gap.interval().toMillis())
-                    ? !isInFirstInterval(job)
-                    : !newest(job).isBefore(gap.end().plus(window)))
+        .map(window ->
+            (window.compareTo(ScrapedJobs.MAX_WINDOW) < 0
+                    && window.toMillis() <= FEW_SCRAPES * (double) gap.interval().toMillis())
+                ? !isInFirstInterval(job)
+                : !newest(job).isBefore(gap.end().plus(window)))
         .orElse(true);
   }
 

@@ -39,13 +39,12 @@ final class NegatedClasses {
             .flatMap(parsed -> parsed.selectors().stream())
             .flatMap(selector -> selector.matchers().stream())
             .filter(NegatedClasses::hasPlainClasses)
-            .map(
-                one ->
-                    Edit.replaceValue(
-                        one,
-                        CLASS
-                            .matcher(one.writtenValue())
-                            .replaceAll(found -> replacement(found.group()))))
+            .map(one ->
+                Edit.replaceValue(
+                    one,
+                    CLASS
+                        .matcher(one.writtenValue())
+                        .replaceAll(found -> replacement(found.group()))))
             .toList();
     String result = ParsedQuery.edit(text, edits);
     return result.getBytes(StandardCharsets.UTF_8).length <= StoreLimits.MAX_QUERY_BYTES

@@ -188,13 +188,12 @@ final class PendingAnswers {
 
   /** Also sends the parts of the joined queries that are overdue. Call it while waiting. */
   void separateSlowJoins() {
-    joinedSince.forEach(
-        (joined, began) -> {
-          if (isSlow(began) && joinedSince.remove(joined) != null) {
-            joins.pause(nanos.getAsLong());
-            ask(joined.parts());
-          }
-        });
+    joinedSince.forEach((joined, began) -> {
+      if (isSlow(began) && joinedSince.remove(joined) != null) {
+        joins.pause(nanos.getAsLong());
+        ask(joined.parts());
+      }
+    });
   }
 
   private boolean isSlow(long beganNanos) {
@@ -262,12 +261,11 @@ final class PendingAnswers {
     if (isFinal) {
       // Members that have been sent alone in the meantime may still get a better answer.
       split(request, result)
-          .forEach(
-              (query, own) -> {
-                if (!request.isMerged() || result.isClean() || merged.contains(query)) {
-                  results.putIfAbsent(query, own);
-                }
-              });
+          .forEach((query, own) -> {
+            if (!request.isMerged() || result.isClean() || merged.contains(query)) {
+              results.putIfAbsent(query, own);
+            }
+          });
       return;
     }
     if (result.values() instanceof Answer.Samples) {

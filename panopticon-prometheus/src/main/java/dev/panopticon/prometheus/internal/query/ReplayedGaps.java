@@ -63,14 +63,13 @@ public record ReplayedGaps(
   /** Callers must be able to tell a gap in the past from a server that fails now. */
   private static Snapshot revised(Snapshot step, Map<Query, Answer> late) {
     Map<Query, Answer> answers = new LinkedHashMap<>(step.answers());
-    late.forEach(
-        (query, answer) -> {
-          if (step.answer(query) instanceof Answer.Samples) {
-            answers.put(
-                query,
-                answer instanceof Answer.Failed failed ? LateSamples.withoutData(failed) : answer);
-          }
-        });
+    late.forEach((query, answer) -> {
+      if (step.answer(query) instanceof Answer.Samples) {
+        answers.put(
+            query,
+            answer instanceof Answer.Failed failed ? LateSamples.withoutData(failed) : answer);
+      }
+    });
     return step.with(answers);
   }
 }

@@ -80,10 +80,9 @@ final class RequestQueue {
   synchronized boolean hasWaited(Tenant tenant, Duration time) {
     return batches.stream()
         .filter(batch -> !batch.isBackground && batch.tenant.equals(tenant))
-        .anyMatch(
-            batch ->
-                batch.workers.stream()
-                    .anyMatch(one -> batch.nanos.getAsLong() - one.startNanos >= time.toNanos()));
+        .anyMatch(batch ->
+            batch.workers.stream()
+                .anyMatch(one -> batch.nanos.getAsLong() - one.startNanos >= time.toNanos()));
   }
 
   /** Returns the batch whose turn it is, or null if no task may start now. */

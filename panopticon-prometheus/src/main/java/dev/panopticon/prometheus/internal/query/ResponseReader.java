@@ -171,13 +171,12 @@ final class ResponseReader {
         .map(messages::broken)
         .or(() -> wrongTime(result.samples()))
         .<Answer>map(Answer::failed)
-        .orElseGet(
-            () ->
-                result.areHistograms()
-                    ? Answer.noVector(messages.histograms(result.histogramCount()))
-                    : new Answer.Samples(
-                            result.samples(), warnings(result, document), document.isPartial())
-                        .withHints(document.hints()));
+        .orElseGet(() ->
+            result.areHistograms()
+                ? Answer.noVector(messages.histograms(result.histogramCount()))
+                : new Answer.Samples(
+                        result.samples(), warnings(result, document), document.isPartial())
+                    .withHints(document.hints()));
   }
 
   /** Detects samples for another time than the requested one, which a cache may return. */

@@ -52,10 +52,9 @@ public final class Sender implements Function<Set<Query>, Map<Query, Answer>> {
   public CompletableFuture<Map<Query, Answer>> start(Set<Query> queries) {
     Sender background = new Sender(fetch.inBackground(), requests, time, probes);
     return CompletableFuture.supplyAsync(() -> background.apply(queries), Sender::startThread)
-        .exceptionally(
-            error ->
-                AnswerMaps.of(
-                    queries, query -> Answer.failed("the answer could not be read: " + error)));
+        .exceptionally(error ->
+            AnswerMaps.of(
+                queries, query -> Answer.failed("the answer could not be read: " + error)));
   }
 
   static void startThread(Runnable task) {

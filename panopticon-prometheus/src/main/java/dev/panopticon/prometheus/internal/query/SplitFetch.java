@@ -107,10 +107,8 @@ public final class SplitFetch {
       List<Upstream> own =
           (usable.isEmpty() ? servers : usable)
               .stream()
-                  .map(
-                      one ->
-                          one.withOwnBreaker()
-                              .withMaxInFlight(Math.max(1, one.queue().limit() / 4)))
+                  .map(one ->
+                      one.withOwnBreaker().withMaxInFlight(Math.max(1, one.queue().limit() / 4)))
                   .toList();
       siblings.add(
           new Part(
@@ -315,12 +313,10 @@ public final class SplitFetch {
         answers(own)
             .filter(FailoverFetch::isMissing)
             .findFirst()
-            .ifPresent(
-                failure ->
-                    slow.setSilent(
-                        scope,
-                        new SlowClusters.Silence(
-                            failure, CompletableFuture.completedFuture(false))));
+            .ifPresent(failure ->
+                slow.setSilent(
+                    scope,
+                    new SlowClusters.Silence(failure, CompletableFuture.completedFuture(false))));
       }
     }
   }

@@ -25,23 +25,21 @@ final class UnansweredExcuses {
       Function<Set<Query>, Map<Query, Answer>> server, Set<Query> queries) {
     Map<Query, Answer> answers = new LinkedHashMap<>(server.apply(queries));
     Map<Query, Query> plain = new LinkedHashMap<>();
-    answers.forEach(
-        (query, answer) -> {
-          if (answer instanceof Answer.Failed && ScrapedJobs.mayBeUp(query)) {
-            QueryFacts.of(query.text())
-                .excuse()
-                .ifPresent(excuse -> plain.put(query, Query.of(excuse.targets().text())));
-          }
-        });
+    answers.forEach((query, answer) -> {
+      if (answer instanceof Answer.Failed && ScrapedJobs.mayBeUp(query)) {
+        QueryFacts.of(query.text())
+            .excuse()
+            .ifPresent(excuse -> plain.put(query, Query.of(excuse.targets().text())));
+      }
+    });
     if (!plain.isEmpty()) {
       Map<Query, Answer> all = server.apply(new LinkedHashSet<>(plain.values()));
-      plain.forEach(
-          (query, selector) -> {
-            if (all.get(selector) instanceof Answer.Samples targets
-                && answers.get(query) instanceof Answer.Failed failed) {
-              answers.put(query, instead(query, failed, targets));
-            }
-          });
+      plain.forEach((query, selector) -> {
+        if (all.get(selector) instanceof Answer.Samples targets
+            && answers.get(query) instanceof Answer.Failed failed) {
+          answers.put(query, instead(query, failed, targets));
+        }
+      });
     }
     return answers;
   }

@@ -148,10 +148,9 @@ class StagedQueriesTest {
 
     assertThat(cluster.queries())
         .anyMatch(query -> ages(query, List.of(cluster.queries())).isEmpty())
-        .allSatisfy(
-            query ->
-                assertThat(ages(query, List.of(cluster.queries())))
-                    .isEqualTo(ages(query, List.of(cluster.plan()))));
+        .allSatisfy(query ->
+            assertThat(ages(query, List.of(cluster.queries())))
+                .isEqualTo(ages(query, List.of(cluster.plan()))));
   }
 
   @Test
@@ -166,10 +165,9 @@ class StagedQueriesTest {
         List.of(joined, reduced, Set.copyOf(cluster.plan()), List.copyOf(cluster.queries()))) {
       assertThat(plain)
           .anyMatch(query -> query.text().contains("offset"))
-          .allSatisfy(
-              query ->
-                  assertThat(ages(query, List.of(plain)))
-                      .containsExactly(query.text().contains("offset") ? Age.LATEST : Age.NOW));
+          .allSatisfy(query ->
+              assertThat(ages(query, List.of(plain)))
+                  .containsExactly(query.text().contains("offset") ? Age.LATEST : Age.NOW));
     }
   }
 
@@ -180,14 +178,13 @@ class StagedQueriesTest {
 
     assertThat(generated)
         .isNotEmpty()
-        .allSatisfy(
-            query -> {
-              Query own = Query.of(query.text());
-              assertThat(ages(own, List.of(generated, PlannedQueries.of(List.of(), Set.of(own)))))
-                  .containsOnly(Age.NOW);
-              assertThat(ages(own, List.of(PlannedQueries.of(checks, List.of(own)))))
-                  .containsOnly(Age.NOW);
-            });
+        .allSatisfy(query -> {
+          Query own = Query.of(query.text());
+          assertThat(ages(own, List.of(generated, PlannedQueries.of(List.of(), Set.of(own)))))
+              .containsOnly(Age.NOW);
+          assertThat(ages(own, List.of(PlannedQueries.of(checks, List.of(own)))))
+              .containsOnly(Age.NOW);
+        });
   }
 
   /** Returns the age with which a query is passed on, each time that happens. */

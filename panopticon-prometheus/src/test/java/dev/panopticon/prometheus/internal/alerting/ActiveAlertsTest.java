@@ -326,9 +326,8 @@ class ActiveAlertsTest {
     return Stream.concat(
             notice.firing().stream().map(alert -> "firing " + text(alert)),
             notice.resolved().stream()
-                .map(
-                    ended ->
-                        "resolved %s at %d".formatted(text(ended.alert()), second(ended.at()))))
+                .map(ended ->
+                    "resolved %s at %d".formatted(text(ended.alert()), second(ended.at()))))
         .toList();
   }
 

@@ -173,14 +173,13 @@ class AlertLifecycleTest {
 
     assertThat(firing())
         .hasSize(2)
-        .allSatisfy(
-            alert -> {
-              assertThat(alert.notes().summary()).startsWith("n3 is gone. ");
-              assertThat(alert.name().labels())
-                  .containsEntry("node", "n3")
-                  .containsEntry("namespace", "shop/node/n3")
-                  .containsEntry("service", "shop/node/n3");
-            });
+        .allSatisfy(alert -> {
+          assertThat(alert.notes().summary()).startsWith("n3 is gone. ");
+          assertThat(alert.name().labels())
+              .containsEntry("node", "n3")
+              .containsEntry("namespace", "shop/node/n3")
+              .containsEntry("service", "shop/node/n3");
+        });
   }
 
   /**

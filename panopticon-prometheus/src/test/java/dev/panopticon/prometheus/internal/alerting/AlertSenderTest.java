@@ -211,12 +211,11 @@ class AlertSenderTest {
   void tell_noAnswer_failsAtTheDeadline() throws Exception {
     CountDownLatch never = new CountDownLatch(1);
     try (FakeServer deaf =
-        FakeServer.writing(
-            (request, out) -> {
-              out.write(FakeServer.raw("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\n"));
-              out.flush();
-              never.await();
-            })) {
+        FakeServer.writing((request, out) -> {
+          out.write(FakeServer.raw("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\n"));
+          out.flush();
+          never.await();
+        })) {
       take("critical", "healthy");
       sender(deaf, Duration.ofMillis(300), pair.clock()).sendIfDue();
 

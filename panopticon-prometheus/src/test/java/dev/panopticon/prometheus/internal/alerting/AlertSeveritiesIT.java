@@ -236,9 +236,8 @@ class AlertSeveritiesIT {
         alerts.adopt(AlertJson.read(new String(sent, StandardCharsets.UTF_8)), now);
       }
       case "mute" ->
-          tracker.change(
-              state ->
-                  state.with(Maintenance.ofComponent(parts[1], now, now.plusSeconds(900), "")));
+          tracker.change(state ->
+              state.with(Maintenance.ofComponent(parts[1], now, now.plusSeconds(900), "")));
       case "ack" ->
           tracker.change(state -> state.acknowledged(Subject.component(parts[1]), "Ann", ""));
       default ->

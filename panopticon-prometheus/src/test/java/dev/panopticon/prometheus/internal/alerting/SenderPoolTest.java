@@ -32,10 +32,9 @@ class SenderPoolTest {
         clusters.get(i).accept(pair.round("critical", "healthy"), List.of());
       }
       Polling.await()
-          .untilAsserted(
-              () ->
-                  assertThat(clusters.get(9).problem(0))
-                      .contains("am:9093 is too slow: alerts are waiting to be sent"));
+          .untilAsserted(() ->
+              assertThat(clusters.get(9).problem(0))
+                  .contains("am:9093 is too slow: alerts are waiting to be sent"));
 
       answers.countDown();
 

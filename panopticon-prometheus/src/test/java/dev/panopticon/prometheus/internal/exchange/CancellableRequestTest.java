@@ -53,18 +53,17 @@ class CancellableRequestTest {
 
   /** Does something as soon as the request has come, and keeps the connection open. */
   private CompletableFuture<Socket> whenAsked(String answer, Runnable then) {
-    return CompletableFuture.supplyAsync(
-        () -> {
-          try {
-            Socket connection = server.accept();
-            int unused = connection.getInputStream().read();
-            connection.getOutputStream().write(answer.getBytes(US_ASCII));
-            then.run();
-            return connection;
-          } catch (IOException broken) {
-            throw new CompletionException(broken);
-          }
-        });
+    return CompletableFuture.supplyAsync(() -> {
+      try {
+        Socket connection = server.accept();
+        int unused = connection.getInputStream().read();
+        connection.getOutputStream().write(answer.getBytes(US_ASCII));
+        then.run();
+        return connection;
+      } catch (IOException broken) {
+        throw new CompletionException(broken);
+      }
+    });
   }
 
   @ParameterizedTest

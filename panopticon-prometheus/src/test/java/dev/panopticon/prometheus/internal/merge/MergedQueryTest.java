@@ -149,10 +149,9 @@ class MergedQueryTest {
     assertThat(merged).flatMap(MergedQuery::members).containsExactlyInAnyOrderElementsOf(queries);
     assertThat(merged)
         .allMatch(one -> one.members().size() <= MergedQuery.MAX_MEMBERS)
-        .allMatch(
-            one ->
-                !one.isMerged()
-                    || one.toString().getBytes(UTF_8).length <= StoreLimits.MAX_QUERY_BYTES);
+        .allMatch(one ->
+            !one.isMerged()
+                || one.toString().getBytes(UTF_8).length <= StoreLimits.MAX_QUERY_BYTES);
   }
 
   @Test

@@ -210,10 +210,9 @@ public final class CounterFinder {
         .filter(one -> one.name().endsWith(SUM) && one.name().startsWith(stem))
         .filter(one -> shapes.matches("durations", histogram(one)) && !hasWord("minor", one))
         .filter(one -> route(counter).equals(route(one)))
-        .filter(
-            one ->
-                !route(one).isEmpty()
-                    || sharedLength(one, counter) > stem.replace("_http", "").length() + 1)
+        .filter(one ->
+            !route(one).isEmpty()
+                || sharedLength(one, counter) > stem.replace("_http", "").length() + 1)
         .max(Comparator.comparingInt(one -> sharedLength(one, counter)))
         .map(one -> selector(histogram(one), one))
         .orElse("");

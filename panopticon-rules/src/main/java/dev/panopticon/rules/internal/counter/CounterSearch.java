@@ -103,14 +103,13 @@ public final class CounterSearch {
             "group(%s)"::formatted);
     Set<String> present = new HashSet<>();
     Set<String> absent = new HashSet<>();
-    answers.forEach(
-        (counter, answer) -> {
-          if (!Answers.samples(answer).isEmpty()) {
-            present.add(counter);
-          } else if (answer instanceof Answer.Samples none && !none.isPartial()) {
-            absent.add(counter);
-          }
-        });
+    answers.forEach((counter, answer) -> {
+      if (!Answers.samples(answer).isEmpty()) {
+        present.add(counter);
+      } else if (answer instanceof Answer.Samples none && !none.isPartial()) {
+        absent.add(counter);
+      }
+    });
     found.keySet().removeIf(one -> one.named().stream().anyMatch(present::containsAll));
     counted.removeIf(found::containsKey);
     services.stream()
@@ -130,26 +129,23 @@ public final class CounterSearch {
             one ->
                 "topk by (__name__) (%d, {%s,%s})"
                     .formatted(Metric.MAX_SERIES, searchedSeries, one.matchers()))
-        .forEach(
-            (service, answer) -> {
-              if (answer instanceof Answer.Failed failed
-                  && failed.trouble() == Answer.Trouble.NO_ANSWER) {
-                searched.remove(service);
-              }
-              Answers.samples(answer).stream()
-                  .map(one -> one.labels().metric())
-                  .filter(
-                      metric ->
-                          shapes.matches("connections", metric)
-                              || metric.equals(Conventions.PROBE_SUCCESS))
-                  .min(Comparator.naturalOrder())
-                  .ifPresent(metric -> connections.put(service, metric));
-              new CounterFinder(shapes, service.name(), metrics(Answers.samples(answer), targets))
-                  .find().stream()
-                      .filter(one -> one.fit() == Fit.REQUESTS || one.fit() == Fit.WORK)
-                      .findFirst()
-                      .ifPresent(best -> found.put(service, best));
-            });
+        .forEach((service, answer) -> {
+          if (answer instanceof Answer.Failed failed
+              && failed.trouble() == Answer.Trouble.NO_ANSWER) {
+            searched.remove(service);
+          }
+          Answers.samples(answer).stream()
+              .map(one -> one.labels().metric())
+              .filter(metric ->
+                  shapes.matches("connections", metric) || metric.equals(Conventions.PROBE_SUCCESS))
+              .min(Comparator.naturalOrder())
+              .ifPresent(metric -> connections.put(service, metric));
+          new CounterFinder(shapes, service.name(), metrics(Answers.samples(answer), targets))
+              .find().stream()
+                  .filter(one -> one.fit() == Fit.REQUESTS || one.fit() == Fit.WORK)
+                  .findFirst()
+                  .ifPresent(best -> found.put(service, best));
+        });
   }
 
   private static List<Metric> metrics(List<Sample> series, Set<Labels> targets) {

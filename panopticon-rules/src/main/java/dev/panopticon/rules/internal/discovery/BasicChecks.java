@@ -176,30 +176,25 @@ record BasicChecks(
       Optional<Check.Builder> check =
           switch (aspect) {
             case UP ->
-                scrapes.map(
-                    up ->
-                        ofAnyTarget(own, up, "Scrapes", failed)
-                            .fault(start + "does not answer scrapes"));
+                scrapes.map(up ->
+                    ofAnyTarget(own, up, "Scrapes", failed)
+                        .fault(start + "does not answer scrapes"));
             case CONNECTION ->
-                connection.map(
-                    metric ->
-                        ofAnyTarget(own, metric + "{" + matchers + "}", "Connection", failed)
-                            .fault(start + "is down according to " + metric));
+                connection.map(metric ->
+                    ofAnyTarget(own, metric + "{" + matchers + "}", "Connection", failed)
+                        .fault(start + "is down according to " + metric));
             case PODS ->
-                pods.map(
-                    ready ->
-                        ofAnyTarget(own, ready.text(), "Pods", failed)
-                            .fault(start + "has no ready pod"));
+                pods.map(ready ->
+                    ofAnyTarget(own, ready.text(), "Pods", failed)
+                        .fault(start + "has no ready pod"));
             case PUSHES ->
-                pushes.map(
-                    presence ->
-                        ofPushes(own, presence, failed)
-                            .fault(start + "has stopped pushing its metrics"));
+                pushes.map(presence ->
+                    ofPushes(own, presence, failed)
+                        .fault(start + "has stopped pushing its metrics"));
             case REQUESTS ->
-                requests.map(
-                    counter ->
-                        ofRequests(own, counter, failed)
-                            .fault(start + "fails the requests in " + counter.metric()));
+                requests.map(counter ->
+                    ofRequests(own, counter, failed)
+                        .fault(start + "fails the requests in " + counter.metric()));
           };
       check.ifPresent(one -> checks.add(one.combine(Combination.worst()).build()));
     }

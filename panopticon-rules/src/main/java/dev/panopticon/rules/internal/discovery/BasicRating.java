@@ -67,12 +67,11 @@ record BasicRating(List<Rated> jobs, Set<String> settled, Set<String> uncounted)
             .about(new About("Unrated job " + name, "", BasicChecks.runbook(name), Map.of()))
             .labels(job.labels());
     job.service()
-        .ifPresent(
-            service ->
-                own.checks(service.checks())
-                    .dependencies(service.dependencies())
-                    .position(service.position())
-                    .changes(service.changes()));
+        .ifPresent(service ->
+            own.checks(service.checks())
+                .dependencies(service.dependencies())
+                .position(service.position())
+                .changes(service.changes()));
     basic.forEach(own::check);
     return own.build();
   }

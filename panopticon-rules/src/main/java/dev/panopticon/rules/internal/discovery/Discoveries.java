@@ -154,23 +154,19 @@ public final class Discoveries {
   public static List<LoadedCluster> eachCluster(LoadedCluster rules, SampleSource source) {
     List<LoadedCluster> all =
         rules.fleet().stream()
-            .flatMap(
-                fleet ->
-                    Stream.concat(
-                            fleet.expected().stream(),
-                            newClusters(fleet, fleet.expected(), source).values().stream())
-                        .limit(FleetFile.MAX_CLUSTERS)
-                        .flatMap(
-                            value ->
-                                fleet
-                                    .cluster(value, new Problems())
-                                    .map(
-                                        own ->
-                                            fleet.hasEntry(value)
-                                                ? own
-                                                : fleet.fitted(
-                                                    value, own, ClusterSizes.of(own, source)))
-                                    .stream()))
+            .flatMap(fleet ->
+                Stream.concat(
+                        fleet.expected().stream(),
+                        newClusters(fleet, fleet.expected(), source).values().stream())
+                    .limit(FleetFile.MAX_CLUSTERS)
+                    .flatMap(value ->
+                        fleet
+                            .cluster(value, new Problems())
+                            .map(own ->
+                                fleet.hasEntry(value)
+                                    ? own
+                                    : fleet.fitted(value, own, ClusterSizes.of(own, source)))
+                            .stream()))
             .toList();
     return all.isEmpty() ? List.of(rules) : all;
   }

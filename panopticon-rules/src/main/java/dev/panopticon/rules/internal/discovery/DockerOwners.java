@@ -127,11 +127,10 @@ final class DockerOwners {
         .ifPresentOrElse(
             name -> owners.put(name, id),
             () ->
-                possible.forEach(
-                    one ->
-                        projects
-                            .computeIfAbsent(id, first -> new TreeSet<>())
-                            .add(one.name().namespace())));
+                possible.forEach(one ->
+                    projects
+                        .computeIfAbsent(id, first -> new TreeSet<>())
+                        .add(one.name().namespace())));
   }
 
   private static boolean isMentioned(WorkloadName name, FamilyRules rules) {
@@ -227,13 +226,11 @@ final class DockerOwners {
   /** The targets of a service may vanish with its containers, so the rules are asked. */
   private static boolean readsJob(Component written, List<String> names) {
     return Coverage.selections(written.checks().stream().filter(Signs::readsTargets)).stream()
-        .anyMatch(
-            read ->
-                names.stream()
-                    .flatMap(name -> Stream.of(name, name.replaceFirst("-", "_")))
-                    .anyMatch(
-                        job ->
-                            read.job().matches(Labels.of(Map.of(Labels.NAME, "up", "job", job)))));
+        .anyMatch(read ->
+            names.stream()
+                .flatMap(name -> Stream.of(name, name.replaceFirst("-", "_")))
+                .anyMatch(
+                    job -> read.job().matches(Labels.of(Map.of(Labels.NAME, "up", "job", job)))));
   }
 
   private static boolean runsImageOf(LoadedComponent written, FoundWorkload service) {
@@ -245,11 +242,8 @@ final class DockerOwners {
     String system = Words.SYSTEM_NAMES.getOrDefault(word, word);
     return service.docker().stream()
         .flatMap(one -> one.images().stream())
-        .anyMatch(
-            image ->
-                FORKS
-                    .getOrDefault(image, image)
-                    .matches(Pattern.quote(system) + "(ql|db|-server)?"));
+        .anyMatch(image ->
+            FORKS.getOrDefault(image, image).matches(Pattern.quote(system) + "(ql|db|-server)?"));
   }
 
   /** Returns the id of the written component for each service that has one. */

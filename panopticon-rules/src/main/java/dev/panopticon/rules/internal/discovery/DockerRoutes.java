@@ -106,11 +106,10 @@ final class DockerRoutes {
             .only()
             .or(() -> only(reached, one -> linked.found().contains(one.name())))
             .or(() -> only(reached, one -> isNamed(name, one.name().name(), id(one))))
-            .or(
-                () ->
-                    only(
-                        reached,
-                        one -> isNamed(name, project(one)) && DockerOwners.isApplication(one)));
+            .or(() ->
+                only(
+                    reached,
+                    one -> isNamed(name, project(one)) && DockerOwners.isApplication(one)));
     servedBy.computeIfAbsent(name, first -> new TreeSet<>()).add(proxy);
     if (owner.isPresent()) {
       known.put(name, owner.get());
@@ -157,11 +156,10 @@ final class DockerRoutes {
         proxies.values().stream().map(DockerRoutes::project).collect(Collectors.toSet());
     Set<String> machines = DockerOwners.docker(own).machines();
     return services.stream()
-        .filter(
-            one ->
-                project(one).equals(project(own))
-                    || (!served.contains(project(one))
-                        && !Collections.disjoint(DockerOwners.docker(one).machines(), machines)))
+        .filter(one ->
+            project(one).equals(project(own))
+                || (!served.contains(project(one))
+                    && !Collections.disjoint(DockerOwners.docker(one).machines(), machines)))
         .toList();
   }
 
@@ -189,11 +187,9 @@ final class DockerRoutes {
         Stream.concat(
                 Stream.of(host).filter(servedBy::containsKey),
                 servedBy.keySet().stream()
-                    .filter(
-                        one ->
-                            isNamed(host, one)
-                                && (!one.matches(Words.COMMON_SERVICES)
-                                    || isOfOwnDomain(host, urls))))
+                    .filter(one ->
+                        isNamed(host, one)
+                            && (!one.matches(Words.COMMON_SERVICES) || isOfOwnDomain(host, urls))))
             .findFirst()
             .or(() -> remainingBackend(host, urls));
     Optional<WorkloadName> owner = linked.or(() -> name.map(known::get));
@@ -223,10 +219,9 @@ final class DockerRoutes {
     return urls.stream()
         .map(url -> Address.of(url).fullName())
         .filter(other -> domain(other).equals(domain(host)))
-        .anyMatch(
-            other ->
-                servedBy.keySet().stream()
-                    .anyMatch(one -> isNamed(other, one) && !one.matches(Words.COMMON_SERVICES)));
+        .anyMatch(other ->
+            servedBy.keySet().stream()
+                .anyMatch(one -> isNamed(other, one) && !one.matches(Words.COMMON_SERVICES)));
   }
 
   /**
@@ -252,11 +247,10 @@ final class DockerRoutes {
   private static List<FoundWorkload> mayServe(String host, List<FoundWorkload> all) {
     Set<String> named =
         all.stream()
-            .filter(
-                one ->
-                    isNamed(host, project(one))
-                        || (isNamed(host, one.name().name())
-                            && !one.name().name().matches(Words.COMMON_SERVICES)))
+            .filter(one ->
+                isNamed(host, project(one))
+                    || (isNamed(host, one.name().name())
+                        && !one.name().name().matches(Words.COMMON_SERVICES)))
             .map(DockerRoutes::project)
             .collect(Collectors.toSet());
     Set<String> withApplications =
@@ -265,12 +259,10 @@ final class DockerRoutes {
             .map(DockerRoutes::project)
             .collect(Collectors.toSet());
     return all.stream()
-        .filter(
-            one ->
-                named.isEmpty()
-                    || named.contains(project(one))
-                    || (DockerOwners.docker(one).isProxy()
-                        && !withApplications.contains(project(one))))
+        .filter(one ->
+            named.isEmpty()
+                || named.contains(project(one))
+                || (DockerOwners.docker(one).isProxy() && !withApplications.contains(project(one))))
         .toList();
   }
 
@@ -286,14 +278,13 @@ final class DockerRoutes {
     taken.addAll(rules.written().keySet());
     rules.templates().forEach(one -> taken.add(one.component().id()));
     List<UnknownHost> hosts = new ArrayList<>();
-    unknown.forEach(
-        (name, entrances) -> {
-          String id = Ids.free(Ids.of(name), taken);
-          taken.add(id);
-          if (!rules.excludes(id)) {
-            hosts.add(host(id, name, entrances, stacks));
-          }
-        });
+    unknown.forEach((name, entrances) -> {
+      String id = Ids.free(Ids.of(name), taken);
+      taken.add(id);
+      if (!rules.excludes(id)) {
+        hosts.add(host(id, name, entrances, stacks));
+      }
+    });
     Map<String, String> byName = new TreeMap<>();
     known.forEach((name, owner) -> byName.put(name, Objects.requireNonNull(ids.get(owner))));
     hosts.forEach(host -> byName.put(host.name(), host.id()));

@@ -65,28 +65,26 @@ final class Expansion {
     previous.ifPresent(last -> joined.putAll(last.joined));
     rules
         .written()
-        .forEach(
-            (id, component) -> {
-              Family family = rules.families().get(id);
-              if (family != null) {
-                addFamily(
-                    family,
-                    previous
-                        .filter(last -> last.workloads.equals(workloads))
-                        .map(last -> last.members)
-                        .orElse(Map.of()));
-              } else if (!ids.isMember(id)) {
-                addWritten(component);
-              }
-            });
+        .forEach((id, component) -> {
+          Family family = rules.families().get(id);
+          if (family != null) {
+            addFamily(
+                family,
+                previous
+                    .filter(last -> last.workloads.equals(workloads))
+                    .map(last -> last.members)
+                    .orElse(Map.of()));
+          } else if (!ids.isMember(id)) {
+            addWritten(component);
+          }
+        });
     edges.values().forEach(this::dropDisabled);
     workloads.ifPresentOrElse(this::dropMissing, this::addMissing);
     breakCycles();
     findings.forEach(this::addCalls);
     components.replaceAll(this::finish);
-    workloads.ifPresent(
-        all ->
-            components.put(all.id(), all.component(Text.limit(problems(all.id()), MAX_PROBLEMS))));
+    workloads.ifPresent(all ->
+        components.put(all.id(), all.component(Text.limit(problems(all.id()), MAX_PROBLEMS))));
     Map<String, Stacks.Membership> families = new HashMap<>();
     for (Family family : rules.families().values()) {
       Stacks.Membership own = new Stacks.Membership(family, !found(family).calls().isEmpty());
@@ -217,15 +215,14 @@ final class Expansion {
           .flatMap(group -> group.members().stream())
           .filter(id -> !components.containsKey(id))
           .toList()
-          .forEach(
-              id ->
-                  add(
-                      Component.builder(id)
-                          .check(
-                              found.check(
-                                  "the group '%s' lists it, but there is no such workload"
-                                      .formatted(component.id())))
-                          .build()));
+          .forEach(id ->
+              add(
+                  Component.builder(id)
+                      .check(
+                          found.check(
+                              "the group '%s' lists it, but there is no such workload"
+                                  .formatted(component.id())))
+                      .build()));
     }
     unknownNames.addAll(rules.reader().changes().ids());
     edges.values().forEach(targets -> unknownNames.addAll(targets.keySet()));
@@ -241,11 +238,10 @@ final class Expansion {
   private void dropDisabled(Map<String, Impact> targets) {
     targets
         .entrySet()
-        .removeIf(
-            edge ->
-                !components.containsKey(edge.getKey())
-                    && rules.excludes(edge.getKey())
-                    && Dependencies.passesNothing(edge.getValue()));
+        .removeIf(edge ->
+            !components.containsKey(edge.getKey())
+                && rules.excludes(edge.getKey())
+                && Dependencies.passesNothing(edge.getValue()));
   }
 
   /**
@@ -271,14 +267,13 @@ final class Expansion {
 
   private List<List<String>> cycles() {
     Map<String, Set<String>> needs = new LinkedHashMap<>();
-    components.forEach(
-        (id, component) -> {
-          Set<String> targets = new LinkedHashSet<>(edges(id).keySet());
-          targets.removeIf(
-              target -> Dependencies.passesNothing(Objects.requireNonNull(edges(id).get(target))));
-          component.group().ifPresent(group -> targets.addAll(group.members()));
-          needs.put(id, targets);
-        });
+    components.forEach((id, component) -> {
+      Set<String> targets = new LinkedHashSet<>(edges(id).keySet());
+      targets.removeIf(
+          target -> Dependencies.passesNothing(Objects.requireNonNull(edges(id).get(target))));
+      component.group().ifPresent(group -> targets.addAll(group.members()));
+      needs.put(id, targets);
+    });
     return Cycles.find(needs);
   }
 
@@ -350,9 +345,8 @@ final class Expansion {
     Map<String, List<String>> all = new LinkedHashMap<>();
     findings
         .keySet()
-        .forEach(
-            family ->
-                all.put(family, ids.members(family).stream().map(Member.Identity::id).toList()));
+        .forEach(family ->
+            all.put(family, ids.members(family).stream().map(Member.Identity::id).toList()));
     workloads.ifPresent(found -> all.put(found.id(), found.memberIds()));
     return Collections.unmodifiableMap(all);
   }
@@ -363,9 +357,8 @@ final class Expansion {
     workloads
         .filter(found -> found.findings().isSilent())
         .ifPresent(found -> all.add(found.id() + ": kube-state-metrics lists no workload"));
-    problems.forEach(
-        (family, own) ->
-            Text.limit(own, MAX_PROBLEMS).forEach(problem -> all.add(family + ": " + problem)));
+    problems.forEach((family, own) ->
+        Text.limit(own, MAX_PROBLEMS).forEach(problem -> all.add(family + ": " + problem)));
     return List.copyOf(all);
   }
 

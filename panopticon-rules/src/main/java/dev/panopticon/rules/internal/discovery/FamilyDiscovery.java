@@ -256,11 +256,10 @@ final class FamilyDiscovery implements Discovery {
   public List<Component> components() {
     return rules
         .unratedWithin()
-        .map(
-            scope ->
-                scope.isOnlyFailing()
-                    ? basicChecks.addTo(expanded)
-                    : UnratedJobs.withCheck(expanded, members, scope))
+        .map(scope ->
+            scope.isOnlyFailing()
+                ? basicChecks.addTo(expanded)
+                : UnratedJobs.withCheck(expanded, members, scope))
         .orElse(expanded);
   }
 

@@ -31,24 +31,22 @@ record FoundEntrances(Map<String, Map<String, Map<String, Set<String>>>> behind)
   /** Gives the components the checks of their probes and proxies, and returns the errors. */
   List<String> addTo(Map<String, LoadedComponent> components, FamilyRules rules) {
     List<String> errors = new ArrayList<>();
-    behind.forEach(
-        (id, entrances) ->
-            entrances.forEach(
-                (entrance, labels) -> {
-                  LoadedComponent service = components.get(id);
-                  LoadedComponent proxy = components.get(entrance);
-                  if (service != null && proxy != null && isOpen(service, proxy)) {
-                    Member linked = link(service, proxy, labels, rules);
-                    linked
-                        .loaded()
-                        .ifPresentOrElse(
-                            one -> components.put(id, one),
-                            () ->
-                                errors.add(
-                                    "the checks of '%s' cannot be applied to '%s': %s"
-                                        .formatted(entrance, id, linked.problem())));
-                  }
-                }));
+    behind.forEach((id, entrances) ->
+        entrances.forEach((entrance, labels) -> {
+          LoadedComponent service = components.get(id);
+          LoadedComponent proxy = components.get(entrance);
+          if (service != null && proxy != null && isOpen(service, proxy)) {
+            Member linked = link(service, proxy, labels, rules);
+            linked
+                .loaded()
+                .ifPresentOrElse(
+                    one -> components.put(id, one),
+                    () ->
+                        errors.add(
+                            "the checks of '%s' cannot be applied to '%s': %s"
+                                .formatted(entrance, id, linked.problem())));
+          }
+        }));
     return errors;
   }
 
@@ -66,10 +64,9 @@ record FoundEntrances(Map<String, Map<String, Map<String, Set<String>>>> behind)
             .filter(one -> copied.contains(one.id()) && Signs.isBlackboxProbe(one))
             .allMatch(one -> one.combination().equals(Combination.worst()))
         && entrance.dependencies().stream()
-            .noneMatch(
-                edge ->
-                    edge.impact().equals(Impact.hard())
-                        || (edge.on().equals(own.id()) && edge.impact().equals(Impact.none())));
+            .noneMatch(edge ->
+                edge.impact().equals(Impact.hard())
+                    || (edge.on().equals(own.id()) && edge.impact().equals(Impact.none())));
   }
 
   private static Member link(
@@ -86,20 +83,19 @@ record FoundEntrances(Map<String, Map<String, Map<String, Set<String>>>> behind)
         !stacks.isEmpty()
             && stacks.stream().allMatch(rules.workloads().orElseThrow().tests()::contain);
     MemberReader reader = rules.reader();
-    return Member.attempt(
-        (written, problems) -> {
-          Component linked =
-              new BackendChecks(
-                      Map.of(),
-                      reader.defaults(),
-                      new Dependencies(problems),
-                      reader.context(service.parameters(), written, problems))
-                  .withChecks(service, proxy, entry);
-          return service.with(
-              isInTest
-                  ? Components.withChecks(
-                      linked.checks().stream().map(TestNamespaces::limited).toList(), linked)
-                  : linked);
-        });
+    return Member.attempt((written, problems) -> {
+      Component linked =
+          new BackendChecks(
+                  Map.of(),
+                  reader.defaults(),
+                  new Dependencies(problems),
+                  reader.context(service.parameters(), written, problems))
+              .withChecks(service, proxy, entry);
+      return service.with(
+          isInTest
+              ? Components.withChecks(
+                  linked.checks().stream().map(TestNamespaces::limited).toList(), linked)
+              : linked);
+    });
   }
 }

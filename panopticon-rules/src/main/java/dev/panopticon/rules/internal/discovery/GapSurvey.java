@@ -127,15 +127,14 @@ final class GapSurvey {
     }
     services.keySet().retainAll(current);
     Set<String> all = new HashSet<>(settled);
-    unready.forEach(
-        (name, anyReady) -> {
-          BasicChecks checks = BasicChecks.ofPods(name, anyReady);
-          if (rules.ignores(name)) {
-            all.add(BasicChecks.id(checks.name()));
-          } else {
-            jobs.add(new BasicRating.Rated(checks, Set.of(), Map.of(), Optional.empty()));
-          }
-        });
+    unready.forEach((name, anyReady) -> {
+      BasicChecks checks = BasicChecks.ofPods(name, anyReady);
+      if (rules.ignores(name)) {
+        all.add(BasicChecks.id(checks.name()));
+      } else {
+        jobs.add(new BasicRating.Rated(checks, Set.of(), Map.of(), Optional.empty()));
+      }
+    });
     return new BasicRating(jobs, all, uncounted);
   }
 

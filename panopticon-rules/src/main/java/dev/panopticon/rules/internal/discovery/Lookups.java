@@ -89,12 +89,10 @@ final class Lookups {
         lookup
             .past()
             .map(whole -> pastQuery(lookup, whole, now))
-            .ifPresent(
-                query -> {
-                  further.put(lookup, query);
-                  ages.accept(
-                      query, isFollowed(lookup, now.at()) ? Age.LATEST_IF_QUICK : Age.LATEST);
-                });
+            .ifPresent(query -> {
+              further.put(lookup, query);
+              ages.accept(query, isFollowed(lookup, now.at()) ? Age.LATEST_IF_QUICK : Age.LATEST);
+            });
       }
     }
     Set<Query> queries = new LinkedHashSet<>(further.values());

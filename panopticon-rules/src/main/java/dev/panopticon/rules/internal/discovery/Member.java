@@ -53,21 +53,20 @@ record Member(Optional<LoadedComponent> loaded, String problem, Map<String, Writ
    */
   static Member read(
       Family family, Identity identity, Optional<LoadedComponent> own, MemberReader reader) {
-    return attempt(
-        (written, problems) -> {
-          LoadedComponent member =
-              named(
-                  family,
-                  identity,
-                  reader.read(
-                      family.template(),
-                      identity.id(),
-                      identity.name(),
-                      new Dependencies(problems),
-                      written,
-                      problems));
-          return own.map(one -> join(family, one, member)).orElse(member);
-        });
+    return attempt((written, problems) -> {
+      LoadedComponent member =
+          named(
+              family,
+              identity,
+              reader.read(
+                  family.template(),
+                  identity.id(),
+                  identity.name(),
+                  new Dependencies(problems),
+                  written,
+                  problems));
+      return own.map(one -> join(family, one, member)).orElse(member);
+    });
   }
 
   /** Returns what a reader returns, unless it reports an error. */
@@ -103,14 +102,13 @@ record Member(Optional<LoadedComponent> loaded, String problem, Map<String, Writ
     List<String> stacks = new ArrayList<>();
     family
         .withOtherNames(identity.labels())
-        .forEach(
-            (label, found) -> {
-              if (family.namesStacks(label)) {
-                stacks.addAll(List.of(found.split(",", -1)));
-              } else if (Objects.equals(labels.get(label), template.labels().get(label))) {
-                labels.put(label, found);
-              }
-            });
+        .forEach((label, found) -> {
+          if (family.namesStacks(label)) {
+            stacks.addAll(List.of(found.split(",", -1)));
+          } else if (Objects.equals(labels.get(label), template.labels().get(label))) {
+            labels.put(label, found);
+          }
+        });
     String title = identity.name().equals(identity.id()) ? "" : Text.visible(identity.name());
     return member.with(
         read.toBuilder()

@@ -130,10 +130,8 @@ record MemberChecks(WorkloadChoice choice, WorkloadPlaces.Placement placement) {
     boolean isDefault =
         loaded.checks().stream()
             .filter(one -> one.check().id().equals(check.id()))
-            .allMatch(
-                one ->
-                    one.map().get("for").stream()
-                        .allMatch(time -> PackHeader.isDefault(time.place())));
+            .allMatch(one ->
+                one.map().get("for").stream().allMatch(time -> PackHeader.isDefault(time.place())));
     return isDefault
             && (check.isUp() || check.id().equals("restarts"))
             && own.worse().compareTo(ofPods) < 0
@@ -189,10 +187,9 @@ record MemberChecks(WorkloadChoice choice, WorkloadPlaces.Placement placement) {
         loaded.source(),
         loaded.parameters(),
         loaded.checks().stream()
-            .flatMap(
-                one ->
-                    Stream.ofNullable(checks.get(one.check().id()))
-                        .map(check -> new LoadedCheck(check, one.id(), one.map())))
+            .flatMap(one ->
+                Stream.ofNullable(checks.get(one.check().id()))
+                    .map(check -> new LoadedCheck(check, one.id(), one.map())))
             .toList());
   }
 }

@@ -30,17 +30,15 @@ final class MemberIds {
   /** Gives an id to every member, including those whose ids collide, so that all are rated. */
   MemberIds(FamilyRules rules, Map<String, FamilyFindings> findings) {
     this.rules = rules;
-    findings.forEach(
-        (family, found) -> {
-          Map<String, String> ids = new HashMap<>();
-          byFamilyAndName.put(family, ids);
-          // A name that already is an id keeps it.
-          found.members().entrySet().stream()
-              .sorted(
-                  Comparator.comparing(
-                      member -> !member.getKey().equals(of(family, member.getKey()))))
-              .forEach(member -> add(family, member.getKey(), member.getValue(), ids));
-        });
+    findings.forEach((family, found) -> {
+      Map<String, String> ids = new HashMap<>();
+      byFamilyAndName.put(family, ids);
+      // A name that already is an id keeps it.
+      found.members().entrySet().stream()
+          .sorted(
+              Comparator.comparing(member -> !member.getKey().equals(of(family, member.getKey()))))
+          .forEach(member -> add(family, member.getKey(), member.getValue(), ids));
+    });
   }
 
   /** Returns a name in lower case, with a hyphen for each run of other characters. */
@@ -125,11 +123,9 @@ final class MemberIds {
             byFamilyAndName.values().stream())
         .flatMap(ids -> Stream.ofNullable(ids.get(name)))
         .findFirst()
-        .or(
-            () ->
-                Optional.of(Ids.isId(name) ? name : simplify(name))
-                    .filter(
-                        id ->
-                            rules.written().containsKey(id) && !rules.families().containsKey(id)));
+        .or(() ->
+            Optional.of(Ids.isId(name) ? name : simplify(name))
+                .filter(
+                    id -> rules.written().containsKey(id) && !rules.families().containsKey(id)));
   }
 }

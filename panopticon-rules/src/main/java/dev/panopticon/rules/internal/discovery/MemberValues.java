@@ -86,11 +86,10 @@ final class MemberValues {
     static Optional<Template> of(Member member) {
       return member
           .loaded()
-          .filter(
-              one ->
-                  one.checks().stream()
-                      .flatMap(check -> compiledStrings(check, one))
-                      .noneMatch(text -> text.contains(MARK)))
+          .filter(one ->
+              one.checks().stream()
+                  .flatMap(check -> compiledStrings(check, one))
+                  .noneMatch(text -> text.contains(MARK)))
           .filter(one -> one.component().group().isEmpty())
           .map(any -> new Template(member));
     }
@@ -112,11 +111,10 @@ final class MemberValues {
                   .flatMap(one -> Stream.of(one.label(), one.value())),
               component.parameters().valuesOf(loaded.id().text(), loaded.map()).entrySet().stream()
                   .filter(one -> words.contains(one.getKey()))
-                  .flatMap(
-                      one ->
-                          one.getValue() instanceof List<?> list
-                              ? list.stream()
-                              : Stream.of(one.getValue()))
+                  .flatMap(one ->
+                      one.getValue() instanceof List<?> list
+                          ? list.stream()
+                          : Stream.of(one.getValue()))
                   .filter(String.class::isInstance)
                   .map(String.class::cast))
           .flatMap(strings -> strings);
@@ -229,9 +227,8 @@ final class MemberValues {
     Question old = template.question();
     List<Input> inputs =
         old.inputs().stream()
-            .map(
-                one ->
-                    new Input(one.name(), queries(one.alternatives()), one.split(), one.maxAge()))
+            .map(one ->
+                new Input(one.name(), queries(one.alternatives()), one.split(), one.maxAge()))
             .toList();
     Question question =
         new Question(
@@ -270,13 +267,9 @@ final class MemberValues {
     changes.replaceAll((kind, query) -> query(query));
     List<Position.Proxy> proxies =
         old.position().proxies().stream()
-            .map(
-                one ->
-                    new Position.Proxy(
-                        one.id(),
-                        one.checks(),
-                        queries(one.unreached()),
-                        queries(one.interrupted())))
+            .map(one ->
+                new Position.Proxy(
+                    one.id(), one.checks(), queries(one.unreached()), queries(one.interrupted())))
             .toList();
     return old.toBuilder()
         .id(text(old.id()))

@@ -70,17 +70,15 @@ record NewService(
   Optional<Component> read(RuleGaps site) {
     MemberReader reader = site.rules().reader();
     return Extensions.ofKeys(id, keys(site), reader.defaults())
-        .flatMap(
-            source ->
-                Member.attempt(
-                        (written, problems) ->
-                            reader.read(
-                                source,
-                                reader.parameters().ofAdded(source, problems),
-                                new Dependencies(problems),
-                                written,
-                                problems))
-                    .loaded())
+        .flatMap(source ->
+            Member.attempt((written, problems) ->
+                    reader.read(
+                        source,
+                        reader.parameters().ofAdded(source, problems),
+                        new Dependencies(problems),
+                        written,
+                        problems))
+                .loaded())
         .map(loaded -> withChecks(placed(loaded, site)));
   }
 

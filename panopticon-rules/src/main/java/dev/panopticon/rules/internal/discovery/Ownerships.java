@@ -95,14 +95,11 @@ final class Ownerships {
         groups.keySet().stream()
             .collect(Collectors.groupingBy(Ownership::thing, Collectors.counting()));
     List<Ownership> all = new ArrayList<>();
-    groups.forEach(
-        (one, own) -> {
-          String names = Text.list(Target.values(own, Target::name), MAX_NAMED);
-          all.add(
-              owners.getOrDefault(one.thing(), 0L) > 1
-                  ? one.of(one.thing() + " at " + names)
-                  : one);
-        });
+    groups.forEach((one, own) -> {
+      String names = Text.list(Target.values(own, Target::name), MAX_NAMED);
+      all.add(
+          owners.getOrDefault(one.thing(), 0L) > 1 ? one.of(one.thing() + " at " + names) : one);
+    });
     return all.stream().sorted(Comparator.comparing(Ownership::thing));
   }
 
@@ -157,11 +154,10 @@ final class Ownerships {
     Mapping wanted = service.source().map().section(BackendChecks.BEHIND).section(proxy);
     return !wanted.keys().isEmpty()
         && wanted.stream()
-            .allMatch(
-                label ->
-                    label
-                        .value()
-                        .scalars()
-                        .anyMatch(one -> one.text().equals(backend.labels().get(label.name()))));
+            .allMatch(label ->
+                label
+                    .value()
+                    .scalars()
+                    .anyMatch(one -> one.text().equals(backend.labels().get(label.name()))));
   }
 }

@@ -161,16 +161,15 @@ final class PushSurvey {
             jobs.values().stream()
                 .filter(one -> !expectedUntil.getOrDefault(one.job().label(), now).isAfter(now)),
             one -> expectation(presence(one, where)));
-    answers.forEach(
-        (target, answer) -> {
-          if (isWhole(answer)) {
-            expectedUntil.remove(target.job().label());
-          }
-          Answers.samples(answer).stream()
-              .map(until -> Instant.ofEpochSecond((long) until.value()))
-              .filter(now::isBefore)
-              .forEach(until -> expectedUntil.put(target.job().label(), until));
-        });
+    answers.forEach((target, answer) -> {
+      if (isWhole(answer)) {
+        expectedUntil.remove(target.job().label());
+      }
+      Answers.samples(answer).stream()
+          .map(until -> Instant.ofEpochSecond((long) until.value()))
+          .filter(now::isBefore)
+          .forEach(until -> expectedUntil.put(target.job().label(), until));
+    });
     return answers.values().stream().allMatch(PushSurvey::isWhole);
   }
 

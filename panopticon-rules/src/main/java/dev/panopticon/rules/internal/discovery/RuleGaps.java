@@ -82,27 +82,24 @@ record RuleGaps(
   List<Gap> in(Set<Target> targets) {
     List<Gap> gaps = new ArrayList<>();
     unread(targets)
-        .forEach(
-            (name, own) ->
+        .forEach((name, own) ->
+            gaps.add(
+                new Gap(
+                    new CounterSearch.Service(name, matchers(own, targets), List.of()),
+                    scrapes(own, targets),
+                    true,
+                    Optional.of(team(own)),
+                    selection(own, targets))));
+    components.forEach(one ->
+        service(one)
+            .ifPresent(service ->
                 gaps.add(
                     new Gap(
-                        new CounterSearch.Service(name, matchers(own, targets), List.of()),
-                        scrapes(own, targets),
-                        true,
-                        Optional.of(team(own)),
-                        selection(own, targets))));
-    components.forEach(
-        one ->
-            service(one)
-                .ifPresent(
-                    service ->
-                        gaps.add(
-                            new Gap(
-                                service,
-                                Optional.empty(),
-                                isNew(one),
-                                Optional.of(one.labels()).filter(any -> isNew(one) && one.pages()),
-                                Optional.empty()))));
+                        service,
+                        Optional.empty(),
+                        isNew(one),
+                        Optional.of(one.labels()).filter(any -> isNew(one) && one.pages()),
+                        Optional.empty()))));
     components.stream()
         .filter(one -> !members.contains(one.id()))
         .forEach(one -> gaps.addAll(besideExporter(one, targets)));
@@ -268,9 +265,8 @@ record RuleGaps(
             components.stream()
                 .flatMap(one -> one.checks().stream())
                 .filter(Check::isUp)
-                .flatMap(
-                    one ->
-                        QueryFacts.of(one.queries().get(0).text()).withoutExcuse().jobs().stream()))
+                .flatMap(one ->
+                    QueryFacts.of(one.queries().get(0).text()).withoutExcuse().jobs().stream()))
         .collect(Collectors.toSet());
   }
 
@@ -284,10 +280,9 @@ record RuleGaps(
     ReadJobs read =
         new ReadJobs(
             components.stream()
-                .flatMap(
-                    one ->
-                        one.checks().stream()
-                            .filter(check -> !members.contains(one.id()) || check.isUp())));
+                .flatMap(one ->
+                    one.checks().stream()
+                        .filter(check -> !members.contains(one.id()) || check.isUp())));
     Coverage coverage = Coverage.ignoring(JobScope.targets(scope.where()), scope.ignored());
     Query query = coverage.targets().get(0).queries().get(0);
     Map<String, List<Target>> byName = new TreeMap<>();
@@ -359,22 +354,20 @@ record RuleGaps(
         .flatMap(
             one -> QueryFacts.of(one.queries().get(0).text()).withoutExcuse().selectors().stream())
         .findFirst()
-        .filter(
-            up ->
-                up.matchers().stream()
-                    .anyMatch(
-                        one -> one.label().equals("job") && !scope.ignored().contains(one.value())))
+        .filter(up ->
+            up.matchers().stream()
+                .anyMatch(
+                    one -> one.label().equals("job") && !scope.ignored().contains(one.value())))
         .map(up -> new CounterSearch.Service(component.id(), inJob(job, up), named));
   }
 
   /** Returns the matchers of a selector, with another job if one is given. */
   private static String inJob(Optional<String> job, PromqlExpression.Selector up) {
     return up.matchers().stream()
-        .map(
-            one ->
-                job.isPresent() && one.selectsBy("job")
-                    ? new LabelMatcher("job", List.of(job.get())).toString()
-                    : one.text())
+        .map(one ->
+            job.isPresent() && one.selectsBy("job")
+                ? new LabelMatcher("job", List.of(job.get())).toString()
+                : one.text())
         .collect(Collectors.joining(","));
   }
 
@@ -395,10 +388,9 @@ record RuleGaps(
     boolean isSeparate =
         guard(check).filter(one -> one.series().selections().isEmpty()).isPresent();
     return check.requests().map(RatedRequests::definition).stream()
-        .flatMap(
-            one ->
-                Stream.concat(
-                    Stream.of(one.requests()), one.measured().filter(any -> isSeparate).stream()))
+        .flatMap(one ->
+            Stream.concat(
+                Stream.of(one.requests()), one.measured().filter(any -> isSeparate).stream()))
         .map(CounterQueries::selectors)
         .toList();
   }

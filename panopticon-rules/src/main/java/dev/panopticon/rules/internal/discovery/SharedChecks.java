@@ -46,18 +46,17 @@ record SharedChecks(
         !component.stacks().isEmpty() && component.stacks().stream().allMatch(tests::contain);
     return Components.withChecks(
         component.checks().stream()
-            .map(
-                check -> {
-                  if (isInTest) {
-                    return TestNamespaces.limited(check);
-                  }
-                  boolean isShared =
-                      (isProxy && check.isSymptom())
-                          || check.voters().by().contains(Conventions.NAMESPACE_LABEL);
-                  return isShared
-                      ? adapt(check, backends.getOrDefault(component.id(), List.of()))
-                      : check;
-                })
+            .map(check -> {
+              if (isInTest) {
+                return TestNamespaces.limited(check);
+              }
+              boolean isShared =
+                  (isProxy && check.isSymptom())
+                      || check.voters().by().contains(Conventions.NAMESPACE_LABEL);
+              return isShared
+                  ? adapt(check, backends.getOrDefault(component.id(), List.of()))
+                  : check;
+            })
             .toList(),
         component);
   }
@@ -108,11 +107,10 @@ record SharedChecks(
         && check
             .requests()
             .map(RatedRequests::rule)
-            .map(
-                rule ->
-                    Stream.of(Window.recent(rule.window()), Window.MEDIUM)
-                        .map(window -> names.indexOf(window.name(Window.REQUESTS)))
-                        .anyMatch(place -> place >= 0 && row.number(place) > 0))
+            .map(rule ->
+                Stream.of(Window.recent(rule.window()), Window.MEDIUM)
+                    .map(window -> names.indexOf(window.name(Window.REQUESTS)))
+                    .anyMatch(place -> place >= 0 && row.number(place) > 0))
             .orElse(true);
   }
 

@@ -62,28 +62,26 @@ final class WorkSurvey {
         continue;
       }
       job.signsOfWork()
-          .forEach(
-              (aspect, works) -> {
-                Sign sign = new Sign(job.name(), aspect);
-                if (!seen.contains(sign) && age(asked, sign, now).compareTo(INTERVAL) >= 0) {
-                  asked.put(sign, now);
-                  due.put(sign, query(works, age(answered, sign, now)));
-                }
-              });
+          .forEach((aspect, works) -> {
+            Sign sign = new Sign(job.name(), aspect);
+            if (!seen.contains(sign) && age(asked, sign, now).compareTo(INTERVAL) >= 0) {
+              asked.put(sign, now);
+              due.put(sign, query(works, age(answered, sign, now)));
+            }
+          });
     }
     isFirstRound = false;
     Answers.fetch(
             queries -> source.fetch(PlannedQueries.of(queries, any -> Age.LATEST)),
             due.entrySet().stream(),
             Map.Entry::getValue)
-        .forEach(
-            (one, answer) -> {
-              if (!Answers.samples(answer).isEmpty()) {
-                seen.add(one.getKey());
-              } else if (answer instanceof Answer.Samples none && !none.isPartial()) {
-                answered.put(one.getKey(), now);
-              }
-            });
+        .forEach((one, answer) -> {
+          if (!Answers.samples(answer).isEmpty()) {
+            seen.add(one.getKey());
+          } else if (answer instanceof Answer.Samples none && !none.isPartial()) {
+            answered.put(one.getKey(), now);
+          }
+        });
   }
 
   private static Duration age(Map<Sign, Instant> times, Sign sign, Instant now) {

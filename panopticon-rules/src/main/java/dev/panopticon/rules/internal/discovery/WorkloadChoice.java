@@ -66,11 +66,9 @@ record WorkloadChoice(
   WorkloadChoice together(WorkloadChoice other) {
     Map<String, Set<String>> both = new TreeMap<>();
     Stream.of(where, other.where)
-        .forEach(
-            labels ->
-                labels.forEach(
-                    (label, values) ->
-                        both.computeIfAbsent(label, key -> new TreeSet<>()).addAll(values)));
+        .forEach(labels ->
+            labels.forEach((label, values) ->
+                both.computeIfAbsent(label, key -> new TreeSet<>()).addAll(values)));
     return new WorkloadChoice(
         name,
         template,
@@ -123,10 +121,8 @@ record WorkloadChoice(
             .toList(),
         state,
         workloads.stream()
-            .map(
-                one ->
-                    new Workload(
-                        rename.apply(one.namespace()), one.kind(), rename.apply(one.name())))
+            .map(one ->
+                new Workload(rename.apply(one.namespace()), one.kind(), rename.apply(one.name())))
             .collect(Collectors.toSet()),
         canaries,
         rename.apply(job),
@@ -140,14 +136,13 @@ record WorkloadChoice(
   static Map<String, Set<String>> renamed(
       Map<String, Set<String>> labels, UnaryOperator<String> rename) {
     Map<String, Set<String>> all = new TreeMap<>();
-    labels.forEach(
-        (label, values) -> {
-          Set<String> own = all.computeIfAbsent(label, key -> new LinkedHashSet<>());
-          for (String value : values) {
-            String ending = value.endsWith(PodNames.WILDCARD) ? PodNames.WILDCARD : "";
-            own.add(rename.apply(value.substring(0, value.length() - ending.length())) + ending);
-          }
-        });
+    labels.forEach((label, values) -> {
+      Set<String> own = all.computeIfAbsent(label, key -> new LinkedHashSet<>());
+      for (String value : values) {
+        String ending = value.endsWith(PodNames.WILDCARD) ? PodNames.WILDCARD : "";
+        own.add(rename.apply(value.substring(0, value.length() - ending.length())) + ending);
+      }
+    });
     return all;
   }
 

@@ -67,14 +67,13 @@ final class WorkloadChoices {
       (options.isEmpty()
               ? unscraped(found, rules, retired)
               : Optional.of(scraped(found, options, rules, isAloneInJob)))
-          .ifPresent(
-              one ->
-                  choices.merge(
-                      one.size() == 0 || one.isBasic()
-                          ? one.name()
-                          : List.of(one.name().withoutRole(), one.template(), one.job()),
-                      one,
-                      WorkloadChoice::together));
+          .ifPresent(one ->
+              choices.merge(
+                  one.size() == 0 || one.isBasic()
+                      ? one.name()
+                      : List.of(one.name().withoutRole(), one.template(), one.job()),
+                  one,
+                  WorkloadChoice::together));
     }
     return List.copyOf(choices.values());
   }
@@ -87,19 +86,17 @@ final class WorkloadChoices {
     List<Option> options = new ArrayList<>();
     found
         .scrapes()
-        .forEach(
-            (scrape, metrics) -> {
-              Optional<WorkloadTemplate> fitting = templateFor(found, metrics, rules);
-              long counters =
-                  fitting
-                      .map(one -> WorkloadTemplate.count(one.counters(), metrics.recent()))
-                      .orElse(0L);
+        .forEach((scrape, metrics) -> {
+          Optional<WorkloadTemplate> fitting = templateFor(found, metrics, rules);
+          long counters =
               fitting
-                  .or(() -> rules.basic(found.name()))
-                  .filter(any -> !scrape.isTaken() && found.state().isWanted())
-                  .ifPresent(
-                      one -> options.add(new Option(scrape, one, fitting.isEmpty(), counters)));
-            });
+                  .map(one -> WorkloadTemplate.count(one.counters(), metrics.recent()))
+                  .orElse(0L);
+          fitting
+              .or(() -> rules.basic(found.name()))
+              .filter(any -> !scrape.isTaken() && found.state().isWanted())
+              .ifPresent(one -> options.add(new Option(scrape, one, fitting.isEmpty(), counters)));
+        });
     options.sort(
         Comparator.comparingLong((Option one) -> one.template.suitsSidecars() ? 0 : -one.counters)
             .thenComparing(Option::isBasic)
@@ -135,9 +132,8 @@ final class WorkloadChoices {
     for (WorkloadTemplate other : others) {
       List<Sign> unread =
           other.counters().stream()
-              .filter(
-                  sign ->
-                      metrics.recent().contains(sign) && !WorkloadTemplate.shareMetric(sign, read))
+              .filter(sign ->
+                  metrics.recent().contains(sign) && !WorkloadTemplate.shareMetric(sign, read))
               .toList();
       if (read.addAll(unread)) {
         all.add(new Further(other.id(), other.id(), job));
@@ -167,25 +163,24 @@ final class WorkloadChoices {
     return fitting
         .or(() -> rules.basic(name).filter(any -> !isRatedWithAll))
         .filter(any -> retired.containsAll(rules.naming(found)))
-        .map(
-            template ->
-                new WorkloadChoice(
-                    name,
-                    template.id(),
-                    fitting.isEmpty(),
-                    Set.of(),
-                    List.of(),
-                    List.of(),
-                    found.state(),
-                    found.wanted().keySet(),
-                    found.canaries(),
-                    "",
-                    found.docker().isPresent()
-                        ? Map.of()
-                        : Map.of(Conventions.NAMESPACE_LABEL, Set.of(name.namespace())),
-                    0,
-                    teamOf(found),
-                    found.docker()));
+        .map(template ->
+            new WorkloadChoice(
+                name,
+                template.id(),
+                fitting.isEmpty(),
+                Set.of(),
+                List.of(),
+                List.of(),
+                found.state(),
+                found.wanted().keySet(),
+                found.canaries(),
+                "",
+                found.docker().isPresent()
+                    ? Map.of()
+                    : Map.of(Conventions.NAMESPACE_LABEL, Set.of(name.namespace())),
+                0,
+                teamOf(found),
+                found.docker()));
   }
 
   private static WorkloadChoice scraped(

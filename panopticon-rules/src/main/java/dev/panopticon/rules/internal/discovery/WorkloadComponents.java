@@ -107,10 +107,9 @@ final class WorkloadComponents {
     written.keySet().removeAll(findings.retired());
     findings.absent().stream()
         .filter(name -> !workloads.tests().contain(name.namespace()))
-        .forEach(
-            name ->
-                written.computeIfPresent(
-                    name.id(), (id, one) -> WorkloadRules.isAddition(one) ? null : one));
+        .forEach(name ->
+            written.computeIfPresent(
+                name.id(), (id, one) -> WorkloadRules.isAddition(one) ? null : one));
     Map<WorkloadMember, Optional<MemberValues.Template>> templates = new HashMap<>();
     for (WorkloadMember member : findings.members()) {
       Member read =
@@ -134,9 +133,8 @@ final class WorkloadComponents {
                 written.remove(member.id());
                 member
                     .names()
-                    .forEach(
-                        name ->
-                            byName.computeIfAbsent(name, first -> new ArrayList<>()).add(member));
+                    .forEach(name ->
+                        byName.computeIfAbsent(name, first -> new ArrayList<>()).add(member));
               },
               () ->
                   problems.add(
@@ -147,15 +145,13 @@ final class WorkloadComponents {
     findings
         .entrances()
         .behind()
-        .forEach(
-            (id, entrances) ->
-                entrances
-                    .keySet()
-                    .forEach(
-                        entrance ->
-                            backends
-                                .computeIfAbsent(entrance, first -> new LinkedHashMap<>())
-                                .put(id, Impact.maybe())));
+        .forEach((id, entrances) ->
+            entrances
+                .keySet()
+                .forEach(entrance ->
+                    backends
+                        .computeIfAbsent(entrance, first -> new LinkedHashMap<>())
+                        .put(id, Impact.maybe())));
     for (WorkloadMember member : findings.members()) {
       components.computeIfPresent(
           member.id(),
@@ -163,24 +159,22 @@ final class WorkloadComponents {
             one.component()
                 .position()
                 .proxies()
-                .forEach(
-                    proxy ->
-                        backends
-                            .computeIfAbsent(proxy.id(), first -> new LinkedHashMap<>())
-                            .put(id, Impact.soft()));
+                .forEach(proxy ->
+                    backends
+                        .computeIfAbsent(proxy.id(), first -> new LinkedHashMap<>())
+                        .put(id, Impact.soft()));
             return withEdges(
                 one, member.choice().name(), member.placement().edges(), written.keySet());
           });
     }
-    written.forEach(
-        (id, one) ->
-            components.put(
-                id,
-                withEdges(
-                    one,
-                    new WorkloadName("", id),
-                    backends.getOrDefault(id, Map.of()),
-                    written.keySet())));
+    written.forEach((id, one) ->
+        components.put(
+            id,
+            withEdges(
+                one,
+                new WorkloadName("", id),
+                backends.getOrDefault(id, Map.of()),
+                written.keySet())));
     problems.addAll(findings.entrances().addTo(components, rules));
     problems.addAll(findings.onDocker().addTo(components, rules));
   }
@@ -196,13 +190,12 @@ final class WorkloadComponents {
     for (Dependency edge : component.dependencies()) {
       List<String> ids =
           written.contains(edge.on()) ? List.of(edge.on()) : resolve(edge.on(), name);
-      ids.forEach(
-          id ->
-              edges.putIfAbsent(
-                  id,
-                  ids.size() == 1 || edge.impact().equals(Impact.none())
-                      ? edge.impact()
-                      : Impact.maybe()));
+      ids.forEach(id ->
+          edges.putIfAbsent(
+              id,
+              ids.size() == 1 || edge.impact().equals(Impact.none())
+                  ? edge.impact()
+                  : Impact.maybe()));
     }
     found.forEach(edges::putIfAbsent);
     edges.remove(component.id());
@@ -219,18 +212,17 @@ final class WorkloadComponents {
   private List<String> resolve(String name, WorkloadName dependent) {
     String namespace = dependent.namespace();
     List<WorkloadMember> all = new ArrayList<>(byName.getOrDefault(name, List.of()));
-    all.removeIf(
-        one -> {
-          WorkloadName other = one.choice().name();
-          return !namespace.isEmpty()
-              && !other.namespace().equals(namespace)
-              && !other.longId().equals(name)
-              && byName
-                  .getOrDefault(
-                      new WorkloadName(other.namespace(), dependent.name()).longId(), List.of())
-                  .stream()
-                  .anyMatch(namesake -> !namesake.choice().isRemoved());
-        });
+    all.removeIf(one -> {
+      WorkloadName other = one.choice().name();
+      return !namespace.isEmpty()
+          && !other.namespace().equals(namespace)
+          && !other.longId().equals(name)
+          && byName
+              .getOrDefault(
+                  new WorkloadName(other.namespace(), dependent.name()).longId(), List.of())
+              .stream()
+              .anyMatch(namesake -> !namesake.choice().isRemoved());
+    });
     return Stream.<Predicate<WorkloadMember>>of(
             one -> one.choice().name().namespace().equals(namespace) && !one.choice().isRemoved(),
             one -> one.id().equals(name),
@@ -316,18 +308,16 @@ final class WorkloadComponents {
   /** Returns the services that serve a protocol, but only count the failures of other requests. */
   List<String> notRating(Protocol protocol) {
     return findings.members().stream()
-        .filter(
-            one ->
-                findings.protocols().getOrDefault(one.choice().name(), Set.of()).contains(protocol))
+        .filter(one ->
+            findings.protocols().getOrDefault(one.choice().name(), Set.of()).contains(protocol))
         .filter(one -> workloads.template(one.choice().template()).kind() == Kind.SERVICE)
         .map(WorkloadMember::id)
-        .filter(
-            id -> {
-              List<Query> failures = failures(id);
-              Shapes shapes = workloads.questions().shapes().orElseThrow();
-              return !failures.isEmpty()
-                  && failures.stream().noneMatch(one -> protocol.isCountedBy(one, shapes));
-            })
+        .filter(id -> {
+          List<Query> failures = failures(id);
+          Shapes shapes = workloads.questions().shapes().orElseThrow();
+          return !failures.isEmpty()
+              && failures.stream().noneMatch(one -> protocol.isCountedBy(one, shapes));
+        })
         .toList();
   }
 

@@ -36,12 +36,11 @@ record WorkloadDiscovery(
     return rules
         .workloads()
         .map(any -> WorkloadFindings.of(rules, Census.NONE, Optional.empty()))
-        .map(
-            nothing ->
-                new WorkloadDiscovery(
-                    rules,
-                    Optional.empty(),
-                    new WorkloadComponents(rules, Census.NONE, nothing, Optional.empty())));
+        .map(nothing ->
+            new WorkloadDiscovery(
+                rules,
+                Optional.empty(),
+                new WorkloadComponents(rules, Census.NONE, nothing, Optional.empty())));
   }
 
   Questions questions() {
@@ -55,10 +54,9 @@ record WorkloadDiscovery(
   @SuppressWarnings("ReferenceEquality") // each load of the files has its own rules
   WorkloadDiscovery refresh(TargetCensus first, SampleSource source, WorkloadDiscovery previous) {
     Optional<WorkloadCensus> running =
-        previous.census.filter(
-            one ->
-                previous.questions().where().equals(questions().where())
-                    && !one.isAheadOf(first.snapshot().at()));
+        previous.census.filter(one ->
+            previous.questions().where().equals(questions().where())
+                && !one.isAheadOf(first.snapshot().at()));
     WorkloadCensus memory = running.orElseGet(WorkloadCensus::new);
     Census now = memory.take(questions(), first, source);
     boolean isContinued = running.isPresent() && previous.rules == rules;

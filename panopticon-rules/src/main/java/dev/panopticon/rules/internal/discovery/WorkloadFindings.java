@@ -89,10 +89,9 @@ record WorkloadFindings(
     }
     return new WorkloadFindings(
         choices.stream()
-            .map(
-                one ->
-                    new WorkloadMember(
-                        Objects.requireNonNull(ids.get(one.name())), one, places.of(one)))
+            .map(one ->
+                new WorkloadMember(
+                    Objects.requireNonNull(ids.get(one.name())), one, places.of(one)))
             .toList(),
         retired,
         census.workloads().stream()
@@ -120,14 +119,13 @@ record WorkloadFindings(
   private static Set<String> retiredIn(Census census, FamilyRules rules) {
     WorkloadRules workloads = rules.workloads().orElseThrow();
     Set<String> ids = new HashSet<>(workloads.named().keySet());
-    ids.removeIf(
-        id -> {
-          LoadedComponent written = Objects.requireNonNull(rules.written().get(id));
-          Mapping keys = written.source().map();
-          return keys.has(Family.EACH)
-              || !List.of("service", "store", "unknown").contains(keys.section("init").text("kind"))
-              || !WorkloadRules.targetsOf(written, census.inventory()).isEmpty();
-        });
+    ids.removeIf(id -> {
+      LoadedComponent written = Objects.requireNonNull(rules.written().get(id));
+      Mapping keys = written.source().map();
+      return keys.has(Family.EACH)
+          || !List.of("service", "store", "unknown").contains(keys.section("init").text("kind"))
+          || !WorkloadRules.targetsOf(written, census.inventory()).isEmpty();
+    });
     census.workloads().stream()
         .filter(one -> !ids.isEmpty() && one.state().isWanted())
         .forEach(one -> ids.removeAll(workloads.naming(one)));

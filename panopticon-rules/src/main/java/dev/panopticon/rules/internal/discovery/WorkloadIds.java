@@ -42,16 +42,15 @@ final class WorkloadIds {
     all.stream()
         .sorted(order)
         .collect(Collectors.groupingBy(one -> one.name().id()))
-        .forEach(
-            (id, namesakes) -> {
-              FoundWorkload first = namesakes.get(0);
-              if (!isTaken.test(id)
-                  && Includes.isComponentId(id)
-                  && !tests.contain(first.name().namespace())
-                  && (namesakes.size() == 1 || order.compare(first, namesakes.get(1)) < 0)) {
-                ids.put(first.name(), id);
-              }
-            });
+        .forEach((id, namesakes) -> {
+          FoundWorkload first = namesakes.get(0);
+          if (!isTaken.test(id)
+              && Includes.isComponentId(id)
+              && !tests.contain(first.name().namespace())
+              && (namesakes.size() == 1 || order.compare(first, namesakes.get(1)) < 0)) {
+            ids.put(first.name(), id);
+          }
+        });
     Set<String> used = new HashSet<>(ids.values());
     for (FoundWorkload one : all) {
       if (!ids.containsKey(one.name())) {

@@ -123,11 +123,10 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
     String system = workloads.template(choice.template()).loaded().component().about().title();
     List<String> all = new ArrayList<>();
     var _ =
-        with(
-            one -> {
-              all.add(one);
-              return one;
-            });
+        with(one -> {
+          all.add(one);
+          return one;
+        });
     Set<String> telling = new HashSet<>(Set.of(Position.ALL));
     Stream.concat(Stream.of(name.name()), choice.workloads().stream().map(Workload::name))
         .filter(PodNames::mayBeCut)
@@ -165,48 +164,47 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
   }
 
   private Member read(FamilyRules rules) {
-    return Member.attempt(
-        (written, problems) -> {
-          WorkloadTemplate template = rules.workloads().orElseThrow().template(choice.template());
-          MemberReader reader = rules.reader();
-          LoadedComponent loaded =
-              readWith(template, choice.job(), choice.isBasic(), rules, written, problems);
-          List<LoadedCheck> added = new ArrayList<>();
-          for (WorkloadChoice.Further other : choice.further()) {
-            readWith(
-                    rules.workloads().orElseThrow().template(other.template()),
-                    other.job(),
-                    /* isBasic= */ false,
-                    rules,
-                    written,
-                    problems)
-                .checks()
-                .stream()
-                .filter(one -> one.guard().isPresent() && one.check().voters().by().isEmpty())
-                .forEach(
-                    one -> added.add(Member.renamed(one, other.prefix() + "-" + one.check().id())));
-          }
-          for (WorkloadChoice.Sidecar sidecar : choice.sidecars()) {
-            added.addAll(
-                new WorkloadMember(id, choice.onlyWith(sidecar), placement)
-                    .checksAsSidecar(rules, written, problems));
-          }
-          List<LoadedCheck> own =
-              Optional.ofNullable(rules.written().get(id))
-                  .filter(any -> !choice.isRemoved())
-                  .map(LoadedComponent::checks)
-                  .orElse(List.of());
-          added.addAll(own);
-          Map<String, LoadedComponent> around = new HashMap<>(rules.written());
-          around.put(id, withChecks(loaded, added, withKeysOf(own, loaded.source())));
-          new BackendChecks(
-                  around,
-                  reader.defaults(),
-                  new Dependencies(problems),
-                  reader.context(loaded.parameters(), written, problems))
-              .addTo(id, rules.disabled());
-          return checks().finished(Objects.requireNonNull(around.get(id)), template, rules);
-        });
+    return Member.attempt((written, problems) -> {
+      WorkloadTemplate template = rules.workloads().orElseThrow().template(choice.template());
+      MemberReader reader = rules.reader();
+      LoadedComponent loaded =
+          readWith(template, choice.job(), choice.isBasic(), rules, written, problems);
+      List<LoadedCheck> added = new ArrayList<>();
+      for (WorkloadChoice.Further other : choice.further()) {
+        readWith(
+                rules.workloads().orElseThrow().template(other.template()),
+                other.job(),
+                /* isBasic= */ false,
+                rules,
+                written,
+                problems)
+            .checks()
+            .stream()
+            .filter(one -> one.guard().isPresent() && one.check().voters().by().isEmpty())
+            .forEach(
+                one -> added.add(Member.renamed(one, other.prefix() + "-" + one.check().id())));
+      }
+      for (WorkloadChoice.Sidecar sidecar : choice.sidecars()) {
+        added.addAll(
+            new WorkloadMember(id, choice.onlyWith(sidecar), placement)
+                .checksAsSidecar(rules, written, problems));
+      }
+      List<LoadedCheck> own =
+          Optional.ofNullable(rules.written().get(id))
+              .filter(any -> !choice.isRemoved())
+              .map(LoadedComponent::checks)
+              .orElse(List.of());
+      added.addAll(own);
+      Map<String, LoadedComponent> around = new HashMap<>(rules.written());
+      around.put(id, withChecks(loaded, added, withKeysOf(own, loaded.source())));
+      new BackendChecks(
+              around,
+              reader.defaults(),
+              new Dependencies(problems),
+              reader.context(loaded.parameters(), written, problems))
+          .addTo(id, rules.disabled());
+      return checks().finished(Objects.requireNonNull(around.get(id)), template, rules);
+    });
   }
 
   /** Returns the checks of a sidecar. The settings of the workload are for its main template. */
@@ -225,10 +223,9 @@ record WorkloadMember(String id, WorkloadChoice choice, WorkloadPlaces.Placement
             problems)
         .checks()
         .stream()
-        .filter(
-            one ->
-                List.of(WorkloadTemplate.Subject.TARGETS, WorkloadTemplate.Subject.REQUESTS)
-                    .contains(template.subject(one.check().id())))
+        .filter(one ->
+            List.of(WorkloadTemplate.Subject.TARGETS, WorkloadTemplate.Subject.REQUESTS)
+                .contains(template.subject(one.check().id())))
         .map(one -> Member.renamed(one, template.id() + "-" + one.check().id()))
         .toList();
   }

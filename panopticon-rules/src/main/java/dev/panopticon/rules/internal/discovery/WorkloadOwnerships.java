@@ -119,12 +119,11 @@ final class WorkloadOwnerships {
 
   private Stream<Ownership> ofCaller(FoundWorkload caller) {
     return census.inventory().calledBy(List.of(caller.name())).stream()
-        .map(
-            host ->
-                linked(
-                    "call of %s to %s".formatted(path(caller.name()), host),
-                    linker.ofHost(host, caller.name().namespace()),
-                    rules.written().containsKey(host) ? host : Ownership.NONE));
+        .map(host ->
+            linked(
+                "call of %s to %s".formatted(path(caller.name()), host),
+                linker.ofHost(host, caller.name().namespace()),
+                rules.written().containsKey(host) ? host : Ownership.NONE));
   }
 
   private Ownership linked(String thing, Decision<WorkloadName> decision, String otherwise) {
@@ -133,14 +132,13 @@ final class WorkloadOwnerships {
         .only()
         .map(members::get)
         .map(one -> new Ownership(thing, one.id(), decision.reason()))
-        .orElseGet(
-            () ->
-                new Ownership(
-                    thing,
-                    otherwise,
-                    decision.found().isEmpty()
-                        ? decision.reason()
-                        : "it leads to " + found + ", but not to one component of a template"));
+        .orElseGet(() ->
+            new Ownership(
+                thing,
+                otherwise,
+                decision.found().isEmpty()
+                    ? decision.reason()
+                    : "it leads to " + found + ", but not to one component of a template"));
   }
 
   private static String path(WorkloadName name) {

@@ -96,11 +96,10 @@ final class WorkloadPlaces {
         .forEach(probe -> addAddresses(probe, census.addresses()));
     chosen.stream().filter(one -> !one.isRemoved()).forEach(this::addCalls);
     chosen.stream()
-        .filter(
-            one ->
-                !one.isBasic()
-                    && !workloads.template(one.template()).systems().isEmpty()
-                    && kind(one) == Kind.SERVICE)
+        .filter(one ->
+            !one.isBasic()
+                && !workloads.template(one.template()).systems().isEmpty()
+                && kind(one) == Kind.SERVICE)
         .collect(Collectors.groupingBy(one -> List.of(one.name().namespace(), one.template())))
         .values()
         .forEach(alike -> ruleOutStores(alike, chosen));
@@ -265,28 +264,24 @@ final class WorkloadPlaces {
     String namespace = alike.get(0).name().namespace();
     workloads
         .clients()
-        .forEach(
-            (store, sign) -> {
-              List<WorkloadChoice> others =
-                  alike.stream()
-                      .filter(
-                          one ->
-                              found(one).scrapes().values().stream()
-                                  .noneMatch(metrics -> metrics.recent().contains(sign)))
-                      .toList();
-              if (others.size() < alike.size()) {
-                Stream<String> stores =
-                    rules.written().containsKey(store)
-                        ? Stream.of(store)
-                        : all.stream()
-                            .filter(
-                                one ->
-                                    one.template().equals(store)
-                                        && one.name().namespace().equals(namespace))
-                            .map(one -> ids.get(one.name()));
-                stores.forEach(
-                    id -> others.forEach(one -> edges(one).putIfAbsent(id, Impact.none())));
-              }
-            });
+        .forEach((store, sign) -> {
+          List<WorkloadChoice> others =
+              alike.stream()
+                  .filter(one ->
+                      found(one).scrapes().values().stream()
+                          .noneMatch(metrics -> metrics.recent().contains(sign)))
+                  .toList();
+          if (others.size() < alike.size()) {
+            Stream<String> stores =
+                rules.written().containsKey(store)
+                    ? Stream.of(store)
+                    : all.stream()
+                        .filter(one ->
+                            one.template().equals(store)
+                                && one.name().namespace().equals(namespace))
+                        .map(one -> ids.get(one.name()));
+            stores.forEach(id -> others.forEach(one -> edges(one).putIfAbsent(id, Impact.none())));
+          }
+        });
   }
 }

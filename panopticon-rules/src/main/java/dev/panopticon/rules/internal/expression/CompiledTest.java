@@ -132,14 +132,13 @@ public sealed interface CompiledTest extends Test {
     @Override
     public List<Limit> limitsOfValue(Question question) {
       return test.limitsOfValue(question).stream()
-          .map(
-              one ->
-                  new Limit(
-                      one.place(),
-                      one.limit(),
-                      opposite(one.less()),
-                      opposite(one.equal()),
-                      opposite(one.greater())))
+          .map(one ->
+              new Limit(
+                  one.place(),
+                  one.limit(),
+                  opposite(one.less()),
+                  opposite(one.equal()),
+                  opposite(one.greater())))
           .toList();
     }
 

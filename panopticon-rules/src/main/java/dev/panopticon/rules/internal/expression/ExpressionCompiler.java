@@ -96,26 +96,23 @@ public final class ExpressionCompiler {
     Scope scope = Scope.ofParameters(parameters);
     return tree(text)
         .filter(ExpressionCompiler::hasNoQuantity)
-        .flatMap(
-            tree ->
-                numeric(tree, scope)
-                    .map(number -> Numeric.value(number, Row.of()))
-                    .filter(value -> isComputed(value, tree, parameters)));
+        .flatMap(tree ->
+            numeric(tree, scope)
+                .map(number -> Numeric.value(number, Row.of()))
+                .filter(value -> isComputed(value, tree, parameters)));
   }
 
   /** A size or a parameter has a unit of its own, such as days. */
   private static boolean hasNoQuantity(SyntaxTree tree) {
     Optional<Token> quantity =
         tree.tokens().stream().filter(token -> token.kind() == Token.Kind.QUANTITY).findFirst();
-    quantity.ifPresent(
-        token ->
-            tree.errors()
-                .report(
-                    Code.EXPRESSION_SYNTAX,
-                    token.offset(),
-                    token.text().length(),
-                    "'%s' has a unit, but a plain number is expected here"
-                        .formatted(token.text())));
+    quantity.ifPresent(token ->
+        tree.errors()
+            .report(
+                Code.EXPRESSION_SYNTAX,
+                token.offset(),
+                token.text().length(),
+                "'%s' has a unit, but a plain number is expected here".formatted(token.text())));
     return quantity.isEmpty();
   }
 
@@ -151,13 +148,12 @@ public final class ExpressionCompiler {
     }
     return compiled
         .filter(Logical.class::isInstance)
-        .map(
-            logical ->
-                new Condition(
-                    tree.onOneLine(),
-                    where(compiler.used()),
-                    ((Logical) logical).test(),
-                    parts(tree, scope)));
+        .map(logical ->
+            new Condition(
+                tree.onOneLine(),
+                where(compiler.used()),
+                ((Logical) logical).test(),
+                parts(tree, scope)));
   }
 
   private static String where(Map<String, String> parameters) {

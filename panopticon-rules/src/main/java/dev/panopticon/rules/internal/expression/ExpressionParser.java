@@ -121,10 +121,9 @@ final class ExpressionParser {
     StringBuilder plain = new StringBuilder(text);
     tokens.stream()
         .filter(token -> token.kind() == Token.Kind.QUANTITY)
-        .forEach(
-            token ->
-                plain.replace(
-                    token.offset(), token.end(), "1" + " ".repeat(token.text().length() - 1)));
+        .forEach(token ->
+            plain.replace(
+                token.offset(), token.end(), "1" + " ".repeat(token.text().length() - 1)));
     return plain.toString();
   }
 

@@ -79,11 +79,8 @@ public record Backend(Job job, Map<String, String> labels, Set<String> names) {
   /** Returns each backend once, with the names of all its servers, sorted. */
   public static List<Backend> merged(Collection<Backend> all) {
     Map<Backend, Set<String>> names = new HashMap<>();
-    all.forEach(
-        one ->
-            names
-                .computeIfAbsent(one.withNames(Set.of()), key -> new TreeSet<>())
-                .addAll(one.names));
+    all.forEach(one ->
+        names.computeIfAbsent(one.withNames(Set.of()), key -> new TreeSet<>()).addAll(one.names));
     return names.entrySet().stream()
         .map(one -> one.getKey().withNames(one.getValue()))
         .sorted(Comparator.comparing(Backend::job).thenComparing(one -> one.labels.toString()))

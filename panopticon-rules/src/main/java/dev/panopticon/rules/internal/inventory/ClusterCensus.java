@@ -49,10 +49,9 @@ public record ClusterCensus(List<String> values, String failure) {
         source.probe(
             Query.of(
                 selectors.stream()
-                    .map(
-                        one ->
-                            "group by (%s) (last_over_time(%s[%dm]%s))"
-                                .formatted(Names.label(label), one, within.toMinutes(), offset))
+                    .map(one ->
+                        "group by (%s) (last_over_time(%s[%dm]%s))"
+                            .formatted(Names.label(label), one, within.toMinutes(), offset))
                     .collect(Collectors.joining(" or "))));
     if (Answers.lacksPast(answer)
         || (answer instanceof Answer.Failed failed

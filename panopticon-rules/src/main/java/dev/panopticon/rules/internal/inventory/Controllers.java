@@ -71,9 +71,8 @@ record Controllers(Map<WorkloadName, Workload> owners, Map<Workload, Integer> wa
   Optional<Workload> ofPod(String namespace, String pod) {
     String set = pod.substring(0, Math.max(0, pod.lastIndexOf('-')));
     return Optional.ofNullable(owners.get(new WorkloadName(namespace, pod)))
-        .or(
-            () ->
-                Optional.ofNullable(owners.get(new WorkloadName(namespace, set)))
-                    .filter(one -> one.is(ROLLOUT)));
+        .or(() ->
+            Optional.ofNullable(owners.get(new WorkloadName(namespace, set)))
+                .filter(one -> one.is(ROLLOUT)));
   }
 }

@@ -65,12 +65,11 @@ final class DockerList {
         .filter(service -> service.form().isDeclared())
         .flatMap(service -> Stream.ofNullable(known.get(service)))
         .forEach(one -> one.isLasting = true);
-    known.forEach(
-        (service, one) -> {
-          double age = one.lastSeen - one.since;
-          one.isLasting |= age >= LONGER_THAN_A_JOB.toSeconds();
-          one.isExpected |= one.isLasting || age >= service.form().minAge().toSeconds();
-        });
+    known.forEach((service, one) -> {
+      double age = one.lastSeen - one.since;
+      one.isLasting |= age >= LONGER_THAN_A_JOB.toSeconds();
+      one.isExpected |= one.isLasting || age >= service.form().minAge().toSeconds();
+    });
     if (replies.failure().isEmpty()) {
       forget(areAllSeen(questions, replies, seen, targets), now.getEpochSecond());
     }
@@ -89,40 +88,38 @@ final class DockerList {
     if (!replies.canCompute()) {
       return replies.failure().isEmpty(); // Only the answers have shown that there is no past.
     }
-    queries.forEach(
-        (age, query) -> {
-          for (Sample old : replies.needed(query)) {
-            if (DockerService.of(old.labels())
-                .filter(one -> one.form().minAge().equals(age))
-                .isPresent()) {
-              add(old).ifPresent(one -> one.isExpected = true);
-            }
-          }
-        });
+    queries.forEach((age, query) -> {
+      for (Sample old : replies.needed(query)) {
+        if (DockerService.of(old.labels())
+            .filter(one -> one.form().minAge().equals(age))
+            .isPresent()) {
+          add(old).ifPresent(one -> one.isExpected = true);
+        }
+      }
+    });
     return replies.failure().isEmpty();
   }
 
   private Optional<Memory> add(Sample lastSeen) {
     return DockerService.of(lastSeen.labels())
-        .map(
-            service -> {
-              Memory one = known.computeIfAbsent(service, first -> new Memory());
-              if (lastSeen.value() > one.lastSeen + MAX_PAUSE_SECONDS) {
-                one.since = lastSeen.value();
-              }
-              if (lastSeen.value() >= one.lastSeen) {
-                one.awaited = service.awaited(lastSeen.labels());
-              }
-              one.lastSeen = Math.max(one.lastSeen, lastSeen.value());
-              one.containers.merge(
-                  service.stem(lastSeen.labels().value("name")), lastSeen.value(), Math::max);
-              one.containers
-                  .values()
-                  .removeIf(last -> one.lastSeen - last > WorkloadMemory.REMEMBERED.toSeconds());
-              one.images.add(lastSeen.labels().value("image").replaceAll(".*/|[:@].*", ""));
-              one.machines.add(Address.of(lastSeen.labels().value("instance")).shortName());
-              return one;
-            });
+        .map(service -> {
+          Memory one = known.computeIfAbsent(service, first -> new Memory());
+          if (lastSeen.value() > one.lastSeen + MAX_PAUSE_SECONDS) {
+            one.since = lastSeen.value();
+          }
+          if (lastSeen.value() >= one.lastSeen) {
+            one.awaited = service.awaited(lastSeen.labels());
+          }
+          one.lastSeen = Math.max(one.lastSeen, lastSeen.value());
+          one.containers.merge(
+              service.stem(lastSeen.labels().value("name")), lastSeen.value(), Math::max);
+          one.containers
+              .values()
+              .removeIf(last -> one.lastSeen - last > WorkloadMemory.REMEMBERED.toSeconds());
+          one.images.add(lastSeen.labels().value("image").replaceAll(".*/|[:@].*", ""));
+          one.machines.add(Address.of(lastSeen.labels().value("instance")).shortName());
+          return one;
+        });
   }
 
   /**
@@ -135,10 +132,9 @@ final class DockerList {
     seen.forEach(one -> lastScrapes.merge(one.labels().value("instance"), one.value(), Math::max));
     long running =
         seen.stream()
-            .filter(
-                one ->
-                    one.value() + SCRAPE_SECONDS
-                        >= lastScrapes.getOrDefault(one.labels().value("instance"), 0.0))
+            .filter(one ->
+                one.value() + SCRAPE_SECONDS
+                    >= lastScrapes.getOrDefault(one.labels().value("instance"), 0.0))
             .count();
     List<Sample> states = replies.samples(questions.engines());
     List<Target> agents =
@@ -152,13 +148,12 @@ final class DockerList {
   private void forget(boolean areAllSeen, long now) {
     known
         .entrySet()
-        .removeIf(
-            one -> {
-              double absence = now - one.getValue().lastSeen;
-              return one.getValue().isExpected
-                  ? areAllSeen && one.getKey().form() == Form.COMPOSE && absence > REMOVAL_SECONDS
-                  : absence > 2 * MAX_PAUSE_SECONDS;
-            });
+        .removeIf(one -> {
+          double absence = now - one.getValue().lastSeen;
+          return one.getValue().isExpected
+              ? areAllSeen && one.getKey().form() == Form.COMPOSE && absence > REMOVAL_SECONDS
+              : absence > 2 * MAX_PAUSE_SECONDS;
+        });
   }
 
   private Stream<Map.Entry<DockerService, Memory>> expected(DockerQuestions questions) {

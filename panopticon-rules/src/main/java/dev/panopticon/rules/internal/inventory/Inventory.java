@@ -52,10 +52,8 @@ public record Inventory(
     Map<List<String>, Job> bySeries = new HashMap<>();
     byJob
         .keySet()
-        .forEach(
-            job ->
-                bySeries.merge(
-                    List.of(job.label()), job, (one, other) -> one.pushes() ? other : one));
+        .forEach(job ->
+            bySeries.merge(List.of(job.label()), job, (one, other) -> one.pushes() ? other : one));
     return new Inventory(byJob, Map.of(), bySeries);
   }
 

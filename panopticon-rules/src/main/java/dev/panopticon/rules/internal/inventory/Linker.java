@@ -122,16 +122,14 @@ public final class Linker<T> {
   /** A host and path that lead nowhere now stay with the owner that they last had. */
   private Decision<T> ofRoute(Route route, Map<Route, Instant> routes) {
     TreeMap<Instant, List<Entry<T>>> byTime = new TreeMap<>();
-    routes.forEach(
-        (one, seen) -> {
-          if (one.host().equals(route.host())
-              && one.path().equals(route.path())
-              && one.isExact() == route.isExact()) {
-            named(one.service().name(), one.service().namespace(), any -> true)
-                .forEach(
-                    found -> byTime.computeIfAbsent(seen, first -> new ArrayList<>()).add(found));
-          }
-        });
+    routes.forEach((one, seen) -> {
+      if (one.host().equals(route.host())
+          && one.path().equals(route.path())
+          && one.isExact() == route.isExact()) {
+        named(one.service().name(), one.service().namespace(), any -> true)
+            .forEach(found -> byTime.computeIfAbsent(seen, first -> new ArrayList<>()).add(found));
+      }
+    });
     return byTime.isEmpty()
         ? Decision.none()
         : decision(byTime.lastEntry().getValue(), " (by way of an Ingress)");
@@ -258,13 +256,10 @@ public final class Linker<T> {
               backend.namespace(), backend.service(), "labels for the namespace and the Service"));
     }
     return backend.labels().values().stream()
-        .flatMap(
-            name ->
-                BackendScheme.readings(name)
-                    .filter(
-                        one ->
-                            BackendScheme.isOfKubernetes(name)
-                                || namespaces.contains(one.namespace())))
+        .flatMap(name ->
+            BackendScheme.readings(name)
+                .filter(one ->
+                    BackendScheme.isOfKubernetes(name) || namespaces.contains(one.namespace())))
         .toList();
   }
 

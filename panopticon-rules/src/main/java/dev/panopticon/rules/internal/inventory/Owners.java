@@ -41,12 +41,11 @@ public final class Owners {
     this.controllers = controllers;
     listed.stream()
         .sorted(Comparator.comparing(Workload::kind))
-        .forEach(
-            one ->
-                this.listed
-                    .computeIfAbsent(
-                        new WorkloadName(one.namespace(), one.name()), name -> new ArrayList<>())
-                    .add(one));
+        .forEach(one ->
+            this.listed
+                .computeIfAbsent(
+                    new WorkloadName(one.namespace(), one.name()), name -> new ArrayList<>())
+                .add(one));
   }
 
   /** Returns whether kube-state-metrics counts the wanted and the ready pods of a workload. */
@@ -132,10 +131,9 @@ public final class Owners {
         isCut
             ? listed.values().stream()
                 .flatMap(List::stream)
-                .filter(
-                    one ->
-                        one.namespace().equals(namespace)
-                            && one.name().startsWith(pod.substring(0, MAX_PREFIX)))
+                .filter(one ->
+                    one.namespace().equals(namespace)
+                        && one.name().startsWith(pod.substring(0, MAX_PREFIX)))
                 .min(Comparator.comparing(Workload::name))
             : Optional.empty();
     if (ofLongName.isPresent()) {

@@ -108,10 +108,11 @@ public record Questions(
   Query endpoints() {
     return query(
         """
-      group by (namespace, endpoint, ip) (kube_endpoint_address) * on (namespace, ip) group_left (pod) topk by (namespace, ip) (1,
-      group by (namespace, ip, pod) (label_replace(kube_pod_info{host_network!="true",created_by_kind!="Job"}, "ip", "$1", "pod_ip", "(.+)")))
-      or label_replace(label_replace(group by (namespace, endpointslice, targetref_name) (kube_endpointslice_endpoints),
-      "endpoint", "$1", "endpointslice", "(.+)-.+"), "pod", "$1", "targetref_name", "(.+)")""");
+        group by (namespace, endpoint, ip) (kube_endpoint_address) * on (namespace, ip) group_left (pod) topk by (namespace, ip) (1,
+        group by (namespace, ip, pod) (label_replace(kube_pod_info{host_network!="true",created_by_kind!="Job"}, "ip", "$1", "pod_ip", "(.+)")))
+        or label_replace(label_replace(group by (namespace, endpointslice, targetref_name) (kube_endpointslice_endpoints),
+        "endpoint", "$1", "endpointslice", "(.+)-.+"), "pod", "$1", "targetref_name", "(.+)")\
+        """);
   }
 
   /**
@@ -122,12 +123,13 @@ public record Questions(
   Query podsWithoutService() {
     return query(
         """
-      group by (namespace, pod) (kube_pod_info{pod_ip!="",host_network!="true",created_by_kind!="Job"}
-      unless on (namespace, pod) label_replace(kube_endpointslice_endpoints, "pod", "$1", "targetref_name", "(.+)")
-      unless on (namespace, pod_ip) label_replace(kube_endpoint_address, "pod_ip", "$1", "ip", "(.+)"))
-      unless on (namespace) (kube_endpointslice_info unless on (namespace, endpointslice) kube_endpointslice_endpoints)
-      unless on (namespace) (kube_endpoint_info unless on (namespace, endpoint) kube_endpoint_address)
-      and on () (kube_endpointslice_endpoints or kube_endpoint_address)""");
+        group by (namespace, pod) (kube_pod_info{pod_ip!="",host_network!="true",created_by_kind!="Job"}
+        unless on (namespace, pod) label_replace(kube_endpointslice_endpoints, "pod", "$1", "targetref_name", "(.+)")
+        unless on (namespace, pod_ip) label_replace(kube_endpoint_address, "pod_ip", "$1", "ip", "(.+)"))
+        unless on (namespace) (kube_endpointslice_info unless on (namespace, endpointslice) kube_endpointslice_endpoints)
+        unless on (namespace) (kube_endpoint_info unless on (namespace, endpoint) kube_endpoint_address)
+        and on () (kube_endpointslice_endpoints or kube_endpoint_address)\
+        """);
   }
 
   /** Returns the queries of every round. */
@@ -184,14 +186,13 @@ public record Questions(
     Map<WorkloadName, Set<Scrape>> found = new HashMap<>();
     owners
         .group(targets)
-        .forEach(
-            (name, own) ->
-                found.put(
-                    name,
-                    own.stream()
-                        .filter(one -> !isIgnored.test(one.labels()))
-                        .map(one -> Scrape.of(one, name, isTaken.test(one.labels())))
-                        .collect(Collectors.toSet())));
+        .forEach((name, own) ->
+            found.put(
+                name,
+                own.stream()
+                    .filter(one -> !isIgnored.test(one.labels()))
+                    .map(one -> Scrape.of(one, name, isTaken.test(one.labels())))
+                    .collect(Collectors.toSet())));
     return found;
   }
 }

@@ -20,13 +20,12 @@ final class SeenBackends {
   }
 
   void read(Map<String, Backend.Source> proxies, Replies replies, Inventory site, Instant now) {
-    proxies.forEach(
-        (proxy, source) -> {
-          Map<Backend, Instant> seen = byProxy.computeIfAbsent(proxy, id -> new HashMap<>());
-          seen.values().removeIf(now.minus(WorkloadMemory.REMEMBERED)::isAfter);
-          for (Sample sample : replies.samples(source.query())) {
-            seen.put(Backend.in(sample.labels(), source.by(), site), now);
-          }
-        });
+    proxies.forEach((proxy, source) -> {
+      Map<Backend, Instant> seen = byProxy.computeIfAbsent(proxy, id -> new HashMap<>());
+      seen.values().removeIf(now.minus(WorkloadMemory.REMEMBERED)::isAfter);
+      for (Sample sample : replies.samples(source.query())) {
+        seen.put(Backend.in(sample.labels(), source.by(), site), now);
+      }
+    });
   }
 }

@@ -108,10 +108,9 @@ final class WorkloadDetails {
     for (Query query : questions.created()) {
       replies
           .samples(query)
-          .forEach(
-              sample ->
-                  memory(WorkloadList.described(sample))
-                      .ifPresent(one -> one.wasCreated(sample.value())));
+          .forEach(sample ->
+              memory(WorkloadList.described(sample))
+                  .ifPresent(one -> one.wasCreated(sample.value())));
     }
     lastDetails = replies.failure().isEmpty() ? now : Instant.MIN;
   }

@@ -83,9 +83,8 @@ final class WorkloadList {
       described(sample).ifPresent(one -> wanted.merge(one, (int) sample.value(), Math::max));
     }
     Map<WorkloadName, Map<Workload, Integer>> byName = new HashMap<>();
-    wanted.forEach(
-        (one, pods) ->
-            byName.computeIfAbsent(WorkloadName.of(one), name -> new HashMap<>()).put(one, pods));
+    wanted.forEach((one, pods) ->
+        byName.computeIfAbsent(WorkloadName.of(one), name -> new HashMap<>()).put(one, pods));
     byName.forEach((name, pods) -> known.computeIfAbsent(name, WorkloadMemory::new).list(pods));
     return byName.keySet();
   }
@@ -123,20 +122,17 @@ final class WorkloadList {
     }
     ratedApart.retainAll(all.keySet());
     ratedApart.removeAll(scraped.keySet());
-    scraped.forEach(
-        (one, own) -> {
-          if (own.stream().anyMatch(questions.isRead())) {
-            ratedApart.add(one);
-          }
-        });
+    scraped.forEach((one, own) -> {
+      if (own.stream().anyMatch(questions.isRead())) {
+        ratedApart.add(one);
+      }
+    });
     known.values().removeIf(one -> ratedApart.containsAll(one.wanted().keySet()));
     all.keySet().removeAll(ratedApart);
     all.keySet()
-        .removeIf(
-            one ->
-                one.is(Workload.DAEMON_SET)
-                    && scraped.getOrDefault(one, List.of()).stream()
-                        .allMatch(questions.isIgnored()));
+        .removeIf(one ->
+            one.is(Workload.DAEMON_SET)
+                && scraped.getOrDefault(one, List.of()).stream().allMatch(questions.isIgnored()));
     return all;
   }
 
@@ -161,26 +157,24 @@ final class WorkloadList {
     for (Target target : targets) {
       String pod = target.pod();
       Workload.ofPod(target.labels())
-          .filter(
-              one ->
-                  isValid(one)
-                      && !one.is(Workload.DAEMON_SET)
-                      && !PodNames.isOfCronJob(pod)
-                      && owners.of(target.labels()).isEmpty()
-                      && !questions.isTaken().test(target.labels()))
+          .filter(one ->
+              isValid(one)
+                  && !one.is(Workload.DAEMON_SET)
+                  && !PodNames.isOfCronJob(pod)
+                  && owners.of(target.labels()).isEmpty()
+                  && !questions.isTaken().test(target.labels()))
           .ifPresent(one -> pods.computeIfAbsent(one, first -> new HashSet<>()).add(pod));
     }
-    pods.forEach(
-        (workload, own) -> {
-          WorkloadName name = WorkloadName.of(workload);
-          if (!known.containsKey(name)) {
-            guessed.add(name);
-          }
-          WorkloadMemory memory = known.computeIfAbsent(name, WorkloadMemory::new);
-          Map<Workload, Integer> wanted = new HashMap<>(memory.wanted());
-          wanted.put(workload, own.size());
-          memory.list(wanted);
-        });
+    pods.forEach((workload, own) -> {
+      WorkloadName name = WorkloadName.of(workload);
+      if (!known.containsKey(name)) {
+        guessed.add(name);
+      }
+      WorkloadMemory memory = known.computeIfAbsent(name, WorkloadMemory::new);
+      Map<Workload, Integer> wanted = new HashMap<>(memory.wanted());
+      wanted.put(workload, own.size());
+      memory.list(wanted);
+    });
   }
 
   /** With annotations, the job of kube-state-metrics has other targets too. */

@@ -100,12 +100,11 @@ final class WorkloadMemory {
   }
 
   void addSign(Sign sign, Labels series, Instant at) {
-    scrapes.forEach(
-        (scrape, signs) -> {
-          if (scrape.has(series)) {
-            signs.merge(sign, at, BinaryOperator.maxBy(Comparator.naturalOrder()));
-          }
-        });
+    scrapes.forEach((scrape, signs) -> {
+      if (scrape.has(series)) {
+        signs.merge(sign, at, BinaryOperator.maxBy(Comparator.naturalOrder()));
+      }
+    });
   }
 
   /**
@@ -165,13 +164,11 @@ final class WorkloadMemory {
 
   FoundWorkload at(Instant now) {
     Map<Scrape, FoundWorkload.Metrics> metrics = new HashMap<>();
-    scrapes.forEach(
-        (scrape, signs) -> {
-          Map<Sign, Instant> current = new HashMap<>(signs);
-          current.values().retainAll(Set.of(latest(signs)));
-          metrics.put(
-              scrape, new FoundWorkload.Metrics(current.keySet(), Set.copyOf(signs.keySet())));
-        });
+    scrapes.forEach((scrape, signs) -> {
+      Map<Sign, Instant> current = new HashMap<>(signs);
+      current.values().retainAll(Set.of(latest(signs)));
+      metrics.put(scrape, new FoundWorkload.Metrics(current.keySet(), Set.copyOf(signs.keySet())));
+    });
     FoundWorkload.State state = state(now);
     // Until its first pod answers, it is rated by Kubernetes alone, which gives it time to start.
     if (state == FoundWorkload.State.RETURNED && lastAnswer.isBefore(lastUnwanted)) {

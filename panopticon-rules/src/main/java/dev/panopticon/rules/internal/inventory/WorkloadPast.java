@@ -47,11 +47,10 @@ record WorkloadPast(
     addWanted(recent, now);
     replies.samples(atZero).stream()
         .flatMap(sample -> WorkloadList.described(sample).stream())
-        .forEach(
-            one ->
-                Optional.ofNullable(known.get(WorkloadName.of(one)))
-                    .filter(own -> own.wanted().size() == 1)
-                    .ifPresent(own -> own.wasUnwanted(now)));
+        .forEach(one ->
+            Optional.ofNullable(known.get(WorkloadName.of(one)))
+                .filter(own -> own.wanted().size() == 1)
+                .ifPresent(own -> own.wasUnwanted(now)));
     questions
         .scrapes(
             ofTargets.stream()
@@ -59,11 +58,10 @@ record WorkloadPast(
                 .map(Target::of)
                 .toList(),
             owners)
-        .forEach(
-            (name, scrapes) ->
-                Optional.ofNullable(known.get(name))
-                    .filter(one -> one.scrapes().isEmpty())
-                    .ifPresent(one -> one.isScrapedBy(scrapes, now)));
+        .forEach((name, scrapes) ->
+            Optional.ofNullable(known.get(name))
+                .filter(one -> one.scrapes().isEmpty())
+                .ifPresent(one -> one.isScrapedBy(scrapes, now)));
     asked.addAll(readSigns(owners, targets));
     return asked.stream().map(replies::failureOf).allMatch(String::isEmpty);
   }
@@ -78,25 +76,22 @@ record WorkloadPast(
             targets)) {
       for (Sign sign : questions.signs()) {
         sign.selectors()
-            .forEach(
-                one ->
-                    queries.put(
-                        new Sign(List.of(one))
-                            .grouped(Scrape.LABELS, series -> lastDay(pods, series)),
-                        sign));
+            .forEach(one ->
+                queries.put(
+                    new Sign(List.of(one)).grouped(Scrape.LABELS, series -> lastDay(pods, series)),
+                    sign));
       }
     }
     replies.ask(queries.keySet());
-    queries.forEach(
-        (query, sign) -> {
-          for (Sample sample : replies.samples(query)) {
-            owners
-                .of(sample.labels())
-                .map(WorkloadName::of)
-                .map(known::get)
-                .ifPresent(one -> one.addSign(sign, sample.labels(), now.minusSeconds(1)));
-          }
-        });
+    queries.forEach((query, sign) -> {
+      for (Sample sample : replies.samples(query)) {
+        owners
+            .of(sample.labels())
+            .map(WorkloadName::of)
+            .map(known::get)
+            .ifPresent(one -> one.addSign(sign, sample.labels(), now.minusSeconds(1)));
+      }
+    });
     return queries.keySet();
   }
 
@@ -144,10 +139,7 @@ record WorkloadPast(
   private void addWanted(Query query, Instant at) {
     replies.samples(query).stream()
         .flatMap(sample -> WorkloadList.described(sample).stream())
-        .forEach(
-            one ->
-                known
-                    .computeIfAbsent(WorkloadName.of(one), WorkloadMemory::new)
-                    .wasWanted(one, at));
+        .forEach(one ->
+            known.computeIfAbsent(WorkloadName.of(one), WorkloadMemory::new).wasWanted(one, at));
   }
 }

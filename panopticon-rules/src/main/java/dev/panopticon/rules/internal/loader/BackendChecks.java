@@ -182,16 +182,14 @@ public record BackendChecks(
             ? List.of()
             : new ReasonReader(around, ofProxy)
                 .read(backends.section(ReasonReader.KEY)).stream()
-                    .map(
-                        one ->
-                            new Reason(
-                                Position.Proxy.copyId(behind.name(), one.id()),
-                                one.query(),
-                                added,
-                                one.fault(),
-                                PodRunbooks.of(
-                                        service.source().map(), context.of(service.parameters()))
-                                    .inNamespace(one.runbook())))
+                    .map(one ->
+                        new Reason(
+                            Position.Proxy.copyId(behind.name(), one.id()),
+                            one.query(),
+                            added,
+                            one.fault(),
+                            PodRunbooks.of(service.source().map(), context.of(service.parameters()))
+                                .inNamespace(one.runbook())))
                     .toList();
     return own.toBuilder().checks(checks).reasons(reasons).position(position).build();
   }
@@ -205,11 +203,10 @@ public record BackendChecks(
     return reload == null
         ? List.of()
         : unreached.stream()
-            .map(
-                one ->
-                    Query.of(
-                        "(%s) and on () (%s) > time() - %d"
-                            .formatted(one.text(), reload.text(), RESTART_SECONDS)))
+            .map(one ->
+                Query.of(
+                    "(%s) and on () (%s) > time() - %d"
+                        .formatted(one.text(), reload.text(), RESTART_SECONDS)))
             .toList();
   }
 
@@ -223,10 +220,8 @@ public record BackendChecks(
         .flatMap(check -> check.queries().stream())
         .filter(up -> Queries.plain(up).isPresent())
         .map(up -> QueryFacts.of(up.text()).withoutExcuseOfDown().text())
-        .forEach(
-            up ->
-                queries.add(
-                    Query.of("min_over_time(%s[%ds]) == 0".formatted(up, RESTART_SECONDS))));
+        .forEach(up ->
+            queries.add(Query.of("min_over_time(%s[%ds]) == 0".formatted(up, RESTART_SECONDS))));
     Query start = service.changes().get(RecentChange.Kind.RESTART);
     if (start != null && !queries.isEmpty()) {
       queries.add(Query.of("(%s) > time() - %d".formatted(start.text(), RESTART_SECONDS)));

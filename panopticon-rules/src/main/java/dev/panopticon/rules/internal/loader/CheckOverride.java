@@ -38,13 +38,12 @@ final class CheckOverride {
   /** Returns the checks after an override, each with one kind of queries. */
   static Mapping apply(Mapping before, Mapping after) {
     Map<String, Entry> checks = new LinkedHashMap<>(after.entries());
-    checks.replaceAll(
-        (id, entry) ->
-            before.get(id).orElse(null) instanceof Mapping old
-                    && entry.value() instanceof Mapping changed
-                ? new Entry(
-                    entry.key(), adjusted(old, id.equals(LAG) ? withLag(old, changed) : changed))
-                : entry);
+    checks.replaceAll((id, entry) ->
+        before.get(id).orElse(null) instanceof Mapping old
+                && entry.value() instanceof Mapping changed
+            ? new Entry(
+                entry.key(), adjusted(old, id.equals(LAG) ? withLag(old, changed) : changed))
+            : entry);
     return new Mapping(checks, after.place());
   }
 

@@ -156,11 +156,10 @@ final class CheckReader {
       requireHealthy();
     }
     Optional<Bands> bands =
-        question.flatMap(
-            asked ->
-                hasLimits
-                    ? bands(questions.scope(asked), otherwise)
-                    : anyAge(asked, questions.scope(asked)));
+        question.flatMap(asked ->
+            hasLimits
+                ? bands(questions.scope(asked), otherwise)
+                : anyAge(asked, questions.scope(asked)));
     if (question.isEmpty()) {
       CONDITIONS.forEach(key -> fields.scalar(key).ifPresent(context.compiler()::syntax));
     }
@@ -258,9 +257,8 @@ final class CheckReader {
   private Optional<Condition> condition(String key, Scope scope) {
     return fields
         .scalar(key)
-        .flatMap(
-            text ->
-                context.compiler().condition(text, scope.withParameters(context.parameters(text))));
+        .flatMap(text ->
+            context.compiler().condition(text, scope.withParameters(context.parameters(text))));
   }
 
   private Optional<String> countsNodes(Question question) {

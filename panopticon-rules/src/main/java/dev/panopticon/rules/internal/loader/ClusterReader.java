@@ -190,10 +190,9 @@ final class ClusterReader {
 
   private static boolean hasKubernetes(List<LoadedComponent> components) {
     return components.stream()
-        .anyMatch(
-            one ->
-                one.source().map().has(Stacks.KEY)
-                    && one.parameters().values().containsKey("kubernetes_state_job"));
+        .anyMatch(one ->
+            one.source().map().has(Stacks.KEY)
+                && one.parameters().values().containsKey("kubernetes_state_job"));
   }
 
   /** The query covers all namespaces, as nodes have none. */

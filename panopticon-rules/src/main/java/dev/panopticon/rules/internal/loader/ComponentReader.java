@@ -162,11 +162,10 @@ final class ComponentReader {
         Context own = ofChecks.of(context.scope().ofCheck(id));
         CounterParameters.insert(check, own)
             .flatMap(keys -> check(entry.key(), keys, own))
-            .ifPresent(
-                read -> {
-                  MeaningConflicts.report(read, mayBeWorkload(), context);
-                  this.checks.add(read);
-                });
+            .ifPresent(read -> {
+              MeaningConflicts.report(read, mayBeWorkload(), context);
+              this.checks.add(read);
+            });
       } else {
         context.report(
             Code.SHAPE,
@@ -200,9 +199,8 @@ final class ComponentReader {
     List<Check> own =
         scrapes.stream()
             .filter(up -> jobs.isEmpty() ? scrapes.size() == 1 : jobs(up).anyMatch(jobs::contains))
-            .filter(
-                up ->
-                    up.voters().mayBeMore() || up.voters().expected() == check.voters().expected())
+            .filter(up ->
+                up.voters().mayBeMore() || up.voters().expected() == check.voters().expected())
             .toList();
     return new LoadedCheck(
         except.withVoters(check, own, fields.flag("machines", false)), loaded.id(), loaded.map());
@@ -380,10 +378,9 @@ final class ComponentReader {
     } else if (!members.isEmpty() && ids.size() == members.size() && !hasChecks) {
       new CombinationReader(context, members.size(), /* mayBeMore= */ false)
           .read(fields)
-          .ifPresent(
-              votes ->
-                  component.group(
-                      new Group(members.stream().map(m -> m.text().strip()).toList(), votes)));
+          .ifPresent(votes ->
+              component.group(
+                  new Group(members.stream().map(m -> m.text().strip()).toList(), votes)));
     }
   }
 }

@@ -102,11 +102,17 @@ final class CounterReader {
     }
     for (Node item : items(FAILED, owner)) {
       switch (item) {
-case Mapping labels when !labels.entries().isEmpty() -> failedIf(matchers(labels), item.place());
-case Scalar text when MATCHERS.matcher(text.text()).matches() -> failedIf(text.text().strip().replaceAll("(?s)^\\{(.*)}$", "$1"), item.place());
-case Scalar text -> add(Optional.of(text), check::failedCounter);
-default -> refuse(Code.SHAPE, item.place(), "'failed' must be labels like { code: 5.. } or a counter");
-}
+        case Mapping labels when !labels.entries().isEmpty() ->
+            failedIf(matchers(labels), item.place());
+        case Scalar text when MATCHERS.matcher(text.text()).matches() ->
+            failedIf(text.text().strip().replaceAll("(?s)^\\{(.*)}$", "$1"), item.place());
+        case Scalar text -> add(Optional.of(text), check::failedCounter);
+        default ->
+            refuse(
+                Code.SHAPE,
+                item.place(),
+                "'failed' must be labels like { code: 5.. } or a counter");
+      }
     }
   }
 

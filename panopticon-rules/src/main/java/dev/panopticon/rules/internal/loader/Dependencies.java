@@ -214,18 +214,17 @@ public final class Dependencies {
    */
   void refuseFamilies(Set<String> families) {
     for (Map<String, Place> targets : edges.values()) {
-      targets.forEach(
-          (to, place) -> {
-            if (families.contains(to)) {
-              problems.add(
-                  Code.UNKNOWN_NAME,
-                  place,
-                  "'%s' is a family, which does not take the ratings of its members; name the members that are needed"
-                      .formatted(to));
-            } else if (!families.isEmpty()) {
-              Includes.isComponentId(to, place, problems);
-            }
-          });
+      targets.forEach((to, place) -> {
+        if (families.contains(to)) {
+          problems.add(
+              Code.UNKNOWN_NAME,
+              place,
+              "'%s' is a family, which does not take the ratings of its members; name the members that are needed"
+                  .formatted(to));
+        } else if (!families.isEmpty()) {
+          Includes.isComponentId(to, place, problems);
+        }
+      });
     }
   }
 
@@ -235,30 +234,26 @@ public final class Dependencies {
    * @param isComplete whether all includes could be read; if not, a missing target says nothing new
    */
   void check(Set<String> components, Set<String> disabled, boolean isComplete) {
-    edges.forEach(
-        (from, targets) ->
-            targets
-                .keySet()
-                .removeIf(
-                    to -> disabled.contains(to) && passingNothing.contains(List.of(from, to))));
-    edges.forEach(
-        (from, targets) ->
-            targets.forEach(
-                (to, place) -> {
-                  if (disabled.contains(to)) {
-                    problems.add(
-                        Code.UNKNOWN_NAME,
-                        place,
-                        "'%s' depends on '%s', which is disabled; remove the dependency with ~ in an override"
-                            .formatted(from, to));
-                  } else if (isComplete && !components.contains(to)) {
-                    problems.add(
-                        Code.UNKNOWN_NAME,
-                        place,
-                        "there is no component '%s'%s".formatted(to, Suggestion.of(to, components)),
-                        Suggestion.notes(place, to, components));
-                  }
-                }));
+    edges.forEach((from, targets) ->
+        targets
+            .keySet()
+            .removeIf(to -> disabled.contains(to) && passingNothing.contains(List.of(from, to))));
+    edges.forEach((from, targets) ->
+        targets.forEach((to, place) -> {
+          if (disabled.contains(to)) {
+            problems.add(
+                Code.UNKNOWN_NAME,
+                place,
+                "'%s' depends on '%s', which is disabled; remove the dependency with ~ in an override"
+                    .formatted(from, to));
+          } else if (isComplete && !components.contains(to)) {
+            problems.add(
+                Code.UNKNOWN_NAME,
+                place,
+                "there is no component '%s'%s".formatted(to, Suggestion.of(to, components)),
+                Suggestion.notes(place, to, components));
+          }
+        }));
     Map<String, Set<String>> needs = new LinkedHashMap<>();
     edges.forEach((from, targets) -> needs.put(from, new LinkedHashSet<>(targets.keySet())));
     needs.forEach((from, all) -> all.removeIf(to -> passingNothing.contains(List.of(from, to))));
@@ -304,17 +299,15 @@ public final class Dependencies {
       Roles roles = new Roles(bind, problems);
       component.map("roles").ifPresent(roles::declare);
       Set<String> declared = roles.isOptional.keySet();
-      bind.forEach(
-          (role, target) -> {
-            if (!declared.contains(role)) {
-              problems.add(
-                  Code.UNKNOWN_NAME,
-                  target.key().place(),
-                  "the included file has no role '%s'%s"
-                      .formatted(role, Suggestion.of(role, declared)),
-                  Suggestion.notes(target.key().place(), role, declared));
-            }
-          });
+      bind.forEach((role, target) -> {
+        if (!declared.contains(role)) {
+          problems.add(
+              Code.UNKNOWN_NAME,
+              target.key().place(),
+              "the included file has no role '%s'%s".formatted(role, Suggestion.of(role, declared)),
+              Suggestion.notes(target.key().place(), role, declared));
+        }
+      });
       return roles;
     }
 

@@ -47,18 +47,16 @@ public record Extensions(SourceFiles files, Optional<Node> clusterBy, Problems p
     return extensions
         .files
         .include(file, Place.whole(Source.of(file, "")))
-        .map(
-            keys ->
-                ComponentSource.of(keys.text("component"), keys, keys.place(), Map.of(), Map.of()))
+        .map(keys ->
+            ComponentSource.of(keys.text("component"), keys, keys.place(), Map.of(), Map.of()))
         .flatMap(pack -> extensions.resolve(pack, file))
-        .map(
-            pack -> {
-              Mapping open = pack.map().section("parameters");
-              for (String name : pack.with().keySet()) {
-                open = open.without(name);
-              }
-              return pack.map().with(Scalar.of("parameters", open.place()), open);
-            });
+        .map(pack -> {
+          Mapping open = pack.map().section("parameters");
+          for (String name : pack.with().keySet()) {
+            open = open.without(name);
+          }
+          return pack.map().with(Scalar.of("parameters", open.place()), open);
+        });
   }
 
   /**
@@ -187,9 +185,8 @@ public record Extensions(SourceFiles files, Optional<Node> clusterBy, Problems p
     return fields
         .scalar("component")
         .filter(id -> Includes.isComponentId(id.text().strip(), id.place(), problems))
-        .map(
-            id ->
-                ComponentSource.of(id.text().strip(), keys.get(), name.place(), Map.of(), Map.of()))
+        .map(id ->
+            ComponentSource.of(id.text().strip(), keys.get(), name.place(), Map.of(), Map.of()))
         .flatMap(base -> resolve(base, file, longer));
   }
 

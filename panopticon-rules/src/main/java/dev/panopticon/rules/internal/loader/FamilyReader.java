@@ -56,9 +56,8 @@ final class FamilyReader {
     int atLeast = each.map(this::atLeast).orElse(1);
     HoldTimes holdTimes = new CommonKeysReader(fields, context).holdTimes();
     return each.flatMap(this::each)
-        .map(
-            lookup ->
-                new Family(template, lookup, atLeast, calls, targets(template, lookup), holdTimes));
+        .map(lookup ->
+            new Family(template, lookup, atLeast, calls, targets(template, lookup), holdTimes));
   }
 
   /** Without {@code remember}, the query alone says who is a member. */
@@ -164,10 +163,9 @@ final class FamilyReader {
     WhereReader where = new WhereReader(fields, context);
     List<LabelMatcher> matchers =
         where.read().stream()
-            .filter(
-                matcher ->
-                    matcher.values().stream()
-                        .noneMatch(value -> value.contains(ParameterScope.NAME_REFERENCE)))
+            .filter(matcher ->
+                matcher.values().stream()
+                    .noneMatch(value -> value.contains(ParameterScope.NAME_REFERENCE)))
             .toList();
     return where.limit(query.get(), matchers, text.orElseThrow());
   }

@@ -202,12 +202,11 @@ final class FileMerger {
     Map<String, Entry> added = new LinkedHashMap<>();
     for (Entry check : written.values()) {
       freeId(check.key(), base)
-          .ifPresent(
-              id -> {
-                ids.put(check.name(), id.text());
-                added.put(id.text(), new Entry(id, check.value()));
-                taken.put(id.text(), id);
-              });
+          .ifPresent(id -> {
+            ids.put(check.name(), id.text());
+            added.put(id.text(), new Entry(id, check.value()));
+            taken.put(id.text(), id);
+          });
     }
     ofJobs.forEach(taken::putIfAbsent);
     unite(CHECKS, base, added);

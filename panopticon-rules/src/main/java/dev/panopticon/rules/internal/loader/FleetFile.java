@@ -172,11 +172,10 @@ public final class FleetFile {
     try {
       return reader
           .apply(source.withRoot(hasOwnTitle ? root : root.without("title")), problems)
-          .map(
-              one ->
-                  quiet.contains(value)
-                      ? one.with(one.cluster().withoutPages(), Optional.empty())
-                      : one);
+          .map(one ->
+              quiet.contains(value)
+                  ? one.with(one.cluster().withoutPages(), Optional.empty())
+                  : one);
     } catch (Problems.Ended limitExceeded) {
       return Optional.empty();
     }

@@ -45,12 +45,11 @@ public record JobScope(
     disabled.map().get("jobs").stream().flatMap(Node::scalars).forEach(job -> all.add(job.text()));
     parameters
         .values()
-        .forEach(
-            (name, value) -> {
-              if (name.endsWith("_job")) {
-                all.add(String.valueOf(value));
-              }
-            });
+        .forEach((name, value) -> {
+          if (name.endsWith("_job")) {
+            all.add(String.valueOf(value));
+          }
+        });
     return isOnlyFailing ? new JobScope(where, all, true, isPaging) : this;
   }
 

@@ -119,10 +119,9 @@ public record LoadedCluster(
     /** Returns whether a sample may belong to its answer: an aggregation drops labels. */
     public boolean mayHave(Labels series) {
       return where.stream()
-          .allMatch(
-              matcher ->
-                  series.value(matcher.label()).isEmpty()
-                      || matcher.allows(series.value(matcher.label())));
+          .allMatch(matcher ->
+              series.value(matcher.label()).isEmpty()
+                  || matcher.allows(series.value(matcher.label())));
     }
   }
 

@@ -114,10 +114,9 @@ public final class MemberChanges {
     boolean hasJobs = keys.has("jobs");
     boolean areChecksComplete =
         keys.section(CHECKS).stream()
-            .allMatch(
-                check ->
-                    (hasJobs && UpChecks.isId(check.name()))
-                        || (check.value() instanceof Mapping own && UpChecks.asks(own)));
+            .allMatch(check ->
+                (hasJobs && UpChecks.isId(check.name()))
+                    || (check.value() instanceof Mapping own && UpChecks.asks(own)));
     return (hasJobs || keys.has(CHECKS))
         && areChecksComplete
         && keys.get("with").isEmpty()

@@ -103,8 +103,7 @@ public record MemberReader(
   private int errors(LoadedComponent family, String id) {
     Problems problems = new Problems();
     try {
-      var _ =
-          read(family, id, id, new Dependencies(problems), new HashMap<>(), problems);
+      var _ = read(family, id, id, new Dependencies(problems), new HashMap<>(), problems);
       return problems.errorCount();
     } catch (Problems.Ended limitExceeded) {
       return Integer.MAX_VALUE;

@@ -96,11 +96,10 @@ final class OverrideFit {
       lines.add("queries: { %s }".formatted(String.join(", ", queries)));
     }
     keys.stream()
-        .filter(
-            key ->
-                readsOwnQueries(key)
-                    || ratesOwnValue(key, newer, earlier)
-                    || softensOwnLimit(key, earlier))
+        .filter(key ->
+            readsOwnQueries(key)
+                || ratesOwnValue(key, newer, earlier)
+                || softensOwnLimit(key, earlier))
         .forEach(key -> lines.add(key + ": " + newer.flow(key)));
     return lines;
   }

@@ -59,11 +59,10 @@ public final class Overrides {
     Map<String, Map<String, Entry>> changes = new LinkedHashMap<>();
     overrides.stream()
         .filter(Overrides::isOfCheck)
-        .forEach(
-            entry -> {
-              refuseTwice(entry, overrides);
-              check(entry, changes);
-            });
+        .forEach(entry -> {
+          refuseTwice(entry, overrides);
+          check(entry, changes);
+        });
     changes.forEach(this::changeChecks);
     added.refuseUnused(components);
   }

@@ -64,10 +64,9 @@ record OwnPods(Map<String, Object> parameters, List<LabelMatcher> where) {
     return parameter("workload_namespace", "")
         .or(() -> selected(Conventions.NAMESPACE_LABELS))
         .map(names -> new LabelMatcher(label, names).toString())
-        .or(
-            () ->
-                parameter("kubernetes_ignored", "")
-                    .map(names -> new LabelMatcher(label, names).negated()));
+        .or(() ->
+            parameter("kubernetes_ignored", "")
+                .map(names -> new LabelMatcher(label, names).negated()));
   }
 
   private Optional<List<String>> pods() {

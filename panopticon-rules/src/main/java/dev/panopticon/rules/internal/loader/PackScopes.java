@@ -40,10 +40,9 @@ final class PackScopes {
       return where;
     }
     return where.stream()
-        .filter(
-            one ->
-                !Workload.lacksLabel(one.label())
-                    || (isOfPods && !namesWorkload && one.label().equals(Conventions.POD_LABEL)))
+        .filter(one ->
+            !Workload.lacksLabel(one.label())
+                || (isOfPods && !namesWorkload && one.label().equals(Conventions.POD_LABEL)))
         .filter(one -> !(isNamespace(one) && uses(query, "workload_namespace")))
         .map(one -> isNamespace(one) ? new LabelMatcher("namespace", one.values()) : one)
         .toList();
@@ -70,10 +69,9 @@ final class PackScopes {
         where.stream().filter(PackScopes::isNamespace).findFirst().orElse(null);
     String host =
         QueryFacts.of(written.text()).matchers().stream()
-            .filter(
-                one ->
-                    one.operator() == Matcher.Operator.MATCHES
-                        && one.value().contains("${service_names}"))
+            .filter(one ->
+                one.operator() == Matcher.Operator.MATCHES
+                    && one.value().contains("${service_names}"))
             .map(Matcher::writtenLabel)
             .findFirst()
             .orElse(null);

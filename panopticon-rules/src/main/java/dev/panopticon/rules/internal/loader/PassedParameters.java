@@ -56,10 +56,8 @@ record PassedParameters(
             pack.id(), without(hidden, pack.map()), pack.place(), with, pack.bind())
         .withBases(
             pack.bases().stream()
-                .map(
-                    file ->
-                        new ExtendedFile(
-                            without(hidden, file.keys()), file.checks(), file.passed()))
+                .map(file ->
+                    new ExtendedFile(without(hidden, file.keys()), file.checks(), file.passed()))
                 .toList());
   }
 
@@ -87,10 +85,9 @@ record PassedParameters(
     return (isRenamed && declares(component.map(), name))
         || siblings.stream()
             .filter(other -> declares(other.map(), name) && !other.with().containsKey(name))
-            .anyMatch(
-                other ->
-                    (isRenamed && !other.id().endsWith("-trends"))
-                        || !Collections.disjoint(declaring(name, pack), declaring(name, other)));
+            .anyMatch(other ->
+                (isRenamed && !other.id().endsWith("-trends"))
+                    || !Collections.disjoint(declaring(name, pack), declaring(name, other)));
   }
 
   /** Returns the ids of the files that declare a parameter. A copy has the id of its original. */

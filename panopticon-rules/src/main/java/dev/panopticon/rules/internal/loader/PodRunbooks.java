@@ -82,15 +82,12 @@ record PodRunbooks(
   /** Returns the keys of the component, or of one of its checks, with the adapted runbook. */
   Mapping adapt(Mapping keys) {
     return ofPack(keys)
-        .filter(
-            text ->
-                (hasPods || namespace.matches(NAME))
-                    && text.text().matches(FIRST + "(?s)`[^`]+`.*"))
-        .map(
-            text ->
-                keys.with(
-                    Scalar.of(KEY, keys.keyPlace(KEY)),
-                    Scalar.of(adapt(text.text().substring(FIRST.length())), text.place())))
+        .filter(text ->
+            (hasPods || namespace.matches(NAME)) && text.text().matches(FIRST + "(?s)`[^`]+`.*"))
+        .map(text ->
+            keys.with(
+                Scalar.of(KEY, keys.keyPlace(KEY)),
+                Scalar.of(adapt(text.text().substring(FIRST.length())), text.place())))
         .orElse(keys);
   }
 

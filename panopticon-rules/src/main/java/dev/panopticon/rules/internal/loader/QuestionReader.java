@@ -102,11 +102,10 @@ final class QuestionReader {
     Optional<Measure> measure =
         fields
             .scalar("value")
-            .flatMap(
-                text ->
-                    context
-                        .compiler()
-                        .measure(text, scope(question).withParameters(context.parameters(text))));
+            .flatMap(text ->
+                context
+                    .compiler()
+                    .measure(text, scope(question).withParameters(context.parameters(text))));
     return measure.map(question::withValue);
   }
 

@@ -54,11 +54,10 @@ record ReasonReader(Mapping around, Context context) {
     Optional<Query> query =
         fields
             .scalar("query")
-            .flatMap(
-                text ->
-                    OwnPods.areReadBy(text.text()) && !keys.has(WhereReader.KEY)
-                        ? limits.queryOfPods(text)
-                        : limits.query(text));
+            .flatMap(text ->
+                OwnPods.areReadBy(text.text()) && !keys.has(WhereReader.KEY)
+                    ? limits.queryOfPods(text)
+                    : limits.query(text));
     Set<String> checks =
         fields.someScalars("checks").stream()
             .map(id -> id.text().strip())

@@ -189,12 +189,11 @@ final class ReleasedChecks {
     }
     Map<String, Entry> keys = new LinkedHashMap<>(((Mapping) moved(released, place)).entries());
     check.stream()
-        .filter(
-            entry ->
-                TEXTS.contains(entry.name())
-                    || (!entry.value().place().source().equals(place.source())
-                        && !pack(entry.value().place()).equals(BASE)
-                        && !Set.of("healthy", "warning").contains(entry.name())))
+        .filter(entry ->
+            TEXTS.contains(entry.name())
+                || (!entry.value().place().source().equals(place.source())
+                    && !pack(entry.value().place()).equals(BASE)
+                    && !Set.of("healthy", "warning").contains(entry.name())))
         .forEach(entry -> keys.put(entry.name(), entry));
     return Optional.of(new Mapping(keys, check.place()));
   }

@@ -109,9 +109,8 @@ public final class RequestReader {
   private Duration atLeastShortWindow(Duration window) {
     return fields
         .scalar("window")
-        .filter(
-            text ->
-                context.isInPack(text.place()) && Durations.parse(text.text().strip()).isPresent())
+        .filter(text ->
+            context.isInPack(text.place()) && Durations.parse(text.text().strip()).isPresent())
         .map(text -> context.parameters(text).get("short_window"))
         .filter(Duration.class::isInstance)
         .map(Duration.class::cast)

@@ -46,10 +46,9 @@ public record SavedSeries(Query selector, DoublePredicate filter) {
     }
     if (part instanceof PromqlExpression.Binary comparison) {
       return filter(comparison)
-          .flatMap(
-              filter ->
-                  of(comparison.left(), query, labels)
-                      .map(inner -> new SavedSeries(inner.selector, inner.filter.and(filter))));
+          .flatMap(filter ->
+              of(comparison.left(), query, labels)
+                  .map(inner -> new SavedSeries(inner.selector, inner.filter.and(filter))));
     }
     boolean keepsLabels =
         part instanceof PromqlExpression.Parentheses
@@ -73,11 +72,8 @@ public record SavedSeries(Query selector, DoublePredicate filter) {
 
   private static boolean keepsLabels(PromqlExpression.Call call, List<String> labels) {
     return call.grouping()
-        .map(
-            by ->
-                call.isAggregation()
-                    && by.keyword().equals("by")
-                    && by.labels().containsAll(labels))
+        .map(by ->
+            call.isAggregation() && by.keyword().equals("by") && by.labels().containsAll(labels))
         .orElse(KEEPING_LABELS.contains(call.name()));
   }
 

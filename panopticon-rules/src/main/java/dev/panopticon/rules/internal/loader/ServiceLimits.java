@@ -139,10 +139,9 @@ record ServiceLimits(Context ofProxy) {
     return hasEditedLimits(keys)
         || Stream.of("healthy", "warning", "else", "critical-from")
             .filter(keys::has)
-            .flatMap(
-                key ->
-                    Stream.concat(
-                        Stream.of(keys.keyPlace(key)), ofProxy.valuePlace(keys.text(key)).stream()))
+            .flatMap(key ->
+                Stream.concat(
+                    Stream.of(keys.keyPlace(key)), ofProxy.valuePlace(keys.text(key)).stream()))
             .anyMatch(place -> !PackHeader.isDefault(place));
   }
 

@@ -44,14 +44,13 @@ public record SmallerCluster(Map<String, Integer> targets) {
                   .toList());
     }
     return changes.entrySet().stream()
-        .map(
-            one ->
-                "  %s: %s"
-                    .formatted(
-                        one.getKey(),
-                        removable.contains(one.getKey())
-                            ? "~"
-                            : one.getValue().flow().replace("\"", "")))
+        .map(one ->
+            "  %s: %s"
+                .formatted(
+                    one.getKey(),
+                    removable.contains(one.getKey())
+                        ? "~"
+                        : one.getValue().flow().replace("\"", "")))
         .toList();
   }
 
@@ -123,17 +122,16 @@ public record SmallerCluster(Map<String, Integer> targets) {
   ClusterSource applyTo(ClusterSource shared, LoadedCluster rules) {
     Map<String, ComponentSource> components = new LinkedHashMap<>(shared.components());
     changes(rules)
-        .forEach(
-            (id, keys) ->
-                components.computeIfPresent(
-                    id,
-                    (same, old) ->
-                        old.withValues(keys.section(WITH).entries())
-                            .withMap(old.map().overriddenBy(keys.without(WITH)))
-                            .withBases(
-                                old.bases().stream()
-                                    .map(base -> base.overriddenBy(keys.without(WITH)))
-                                    .toList())));
+        .forEach((id, keys) ->
+            components.computeIfPresent(
+                id,
+                (same, old) ->
+                    old.withValues(keys.section(WITH).entries())
+                        .withMap(old.map().overriddenBy(keys.without(WITH)))
+                        .withBases(
+                            old.bases().stream()
+                                .map(base -> base.overriddenBy(keys.without(WITH)))
+                                .toList())));
     return shared.withComponents(components);
   }
 }

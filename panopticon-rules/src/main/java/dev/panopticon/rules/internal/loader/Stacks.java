@@ -66,11 +66,10 @@ public final class Stacks {
   private Stacks(
       Collection<LoadedComponent> all, Map<String, Membership> families, Set<String> workers) {
     this.workers = workers;
-    all.forEach(
-        one ->
-            parts.put(
-                one.component().id(),
-                part(one, Optional.ofNullable(families.get(one.component().id())))));
+    all.forEach(one ->
+        parts.put(
+            one.component().id(),
+            part(one, Optional.ofNullable(families.get(one.component().id())))));
     byKind = parts.values().stream().collect(Collectors.groupingBy(Part::kind));
     backends =
         all(Kind.PROXY).flatMap(proxy -> known(proxy, Kind.SERVICE)).collect(Collectors.toSet());
@@ -89,11 +88,9 @@ public final class Stacks {
     }
     Stacks stacks = new Stacks(all, families, workers);
     return all.stream()
-        .map(
-            one ->
-                one.with(
-                    stacks.complete(
-                        Objects.requireNonNull(stacks.parts.get(one.component().id())))))
+        .map(one ->
+            one.with(
+                stacks.complete(Objects.requireNonNull(stacks.parts.get(one.component().id())))))
         .toList();
   }
 
@@ -191,12 +188,11 @@ public final class Stacks {
         yield Stream.concat(
             all(Kind.PROXY),
             all(Kind.SERVICE)
-                .filter(
-                    one ->
-                        !knowsServices
-                            && backends.stream()
-                                .noneMatch(
-                                    backend -> Position.overlap(backend.stacks(), one.stacks()))));
+                .filter(one ->
+                    !knowsServices
+                        && backends.stream()
+                            .noneMatch(
+                                backend -> Position.overlap(backend.stacks(), one.stacks()))));
       }
       default -> Stream.empty();
     };
@@ -243,11 +239,10 @@ public final class Stacks {
         || (part.kind() == Kind.SERVICE
             && !part.hasCalls()
             && known(part, Kind.SERVICE)
-                .noneMatch(
-                    callee ->
-                        part.component()
-                            .dependencies()
-                            .contains(new Dependency(callee.id(), Impact.maybe()))));
+                .noneMatch(callee ->
+                    part.component()
+                        .dependencies()
+                        .contains(new Dependency(callee.id(), Impact.maybe()))));
   }
 
   private Stream<Part> all(Kind... kinds) {

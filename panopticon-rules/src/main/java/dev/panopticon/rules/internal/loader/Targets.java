@@ -39,12 +39,11 @@ public record Targets(String selector, String label, String prefix, String suffi
   static Optional<Targets> of(Query query) {
     return QueryFacts.of(query.text())
         .asSelectorOf("up")
-        .flatMap(
-            up ->
-                up.matchers().stream()
-                    .filter(matcher -> matcher.isEquality() && isOfMember(matcher))
-                    .findFirst()
-                    .map(matcher -> of(up, matcher)));
+        .flatMap(up ->
+            up.matchers().stream()
+                .filter(matcher -> matcher.isEquality() && isOfMember(matcher))
+                .findFirst()
+                .map(matcher -> of(up, matcher)));
   }
 
   private static Targets of(Selector up, Matcher ofMember) {

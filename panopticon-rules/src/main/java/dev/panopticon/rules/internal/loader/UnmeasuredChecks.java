@@ -73,10 +73,9 @@ final class UnmeasuredChecks {
         .checks()
         .forEach(check -> needed.put(check.id(), needed(check)));
     return enabled.keys().stream()
-        .map(
-            id ->
-                new SwitchedOff(
-                    component.component().id() + "/" + id, needed.getOrDefault(id, List.of())))
+        .map(id ->
+            new SwitchedOff(
+                component.component().id() + "/" + id, needed.getOrDefault(id, List.of())))
         .toList();
   }
 

@@ -147,11 +147,10 @@ record VotersReader(MappingReader fields, Context context) {
    */
   static Optional<Node> inherited(Mapping written, Context context) {
     return least(written, context)
-        .flatMap(
-            least ->
-                context
-                    .constant(least)
-                    .map(number -> atLeast(SampleText.number(number), least.place())));
+        .flatMap(least ->
+            context
+                .constant(least)
+                .map(number -> atLeast(SampleText.number(number), least.place())));
   }
 
   /** Returns whether voters are written as {@code any}, and no parameter is called so. */

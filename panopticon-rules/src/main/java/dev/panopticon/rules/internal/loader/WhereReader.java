@@ -183,9 +183,8 @@ public record WhereReader(MappingReader fields, Context context) {
     OwnPods pods = new OwnPods(context.parameters(text), read());
     return new QueryTemplate(text, context)
         .build()
-        .flatMap(
-            query ->
-                attempt(() -> ParsedQuery.parse(query.text()).withMatchers(pods::matchers), text));
+        .flatMap(query ->
+            attempt(() -> ParsedQuery.parse(query.text()).withMatchers(pods::matchers), text));
   }
 
   private Optional<Query> attempt(Supplier<String> insertion, Scalar text) {

@@ -80,22 +80,19 @@ public record WorkloadRules(
     }
     List<LabelMatcher> where = new WhereReader(cluster, context).read();
     Map<String, Sign> clients = new HashMap<>();
-    components.forEach(
-        (id, one) ->
-            one.source()
-                .map()
-                .section("init")
-                .scalar("clients")
-                .ifPresent(query -> clients.put(id, Sign.of(query.text()).within(where))));
+    components.forEach((id, one) ->
+        one.source()
+            .map()
+            .section("init")
+            .scalar("clients")
+            .ifPresent(query -> clients.put(id, Sign.of(query.text()).within(where))));
     written.forEach(one -> components.remove(one.component().id()));
     List<WorkloadTemplate> templates = WorkloadTemplate.of(written, where, context);
     Map<String, List<Selector>> named = new HashMap<>();
-    components.forEach(
-        (id, one) ->
-            named.put(
-                id,
-                selectors(one, check -> check.meaning() == Meaning.PODS && !isAddition(one))
-                    .toList()));
+    components.forEach((id, one) ->
+        named.put(
+            id,
+            selectors(one, check -> check.meaning() == Meaning.PODS && !isAddition(one)).toList()));
     named.values().removeIf(List::isEmpty);
     List<Selector> taken =
         components.values().stream()
@@ -122,12 +119,11 @@ public record WorkloadRules(
                 .distinct()
                 .toList(),
             templates.stream()
-                .flatMap(
-                    one ->
-                        (one.kind() == Kind.SERVICE || one.systems().isEmpty()
-                                ? one.counters()
-                                : one.systems())
-                            .stream())
+                .flatMap(one ->
+                    (one.kind() == Kind.SERVICE || one.systems().isEmpty()
+                            ? one.counters()
+                            : one.systems())
+                        .stream())
                 .collect(Collectors.toSet()),
             backends(components),
             addresses(components),
@@ -216,10 +212,9 @@ public record WorkloadRules(
   private static Stream<Selector> selectors(LoadedComponent component, Predicate<Check> which) {
     return component.component().checks().stream()
         .filter(which)
-        .flatMap(
-            check ->
-                check.question().inputs().get(0).alternatives().stream()
-                    .map(query -> check.exclusion().removeFrom(query.text())))
+        .flatMap(check ->
+            check.question().inputs().get(0).alternatives().stream()
+                .map(query -> check.exclusion().removeFrom(query.text())))
         .flatMap(query -> Sign.of(query).selectors().stream().limit(1))
         .flatMap(text -> Queries.plain(Query.of(text)).stream());
   }
@@ -227,39 +222,35 @@ public record WorkloadRules(
   /** Returns the query for the backends of each proxy, limited to its own targets. */
   public static Map<String, Backend.Source> backends(Map<String, LoadedComponent> components) {
     Map<String, Backend.Source> queries = new LinkedHashMap<>();
-    components.forEach(
-        (id, proxy) -> {
-          String query = proxy.source().map().section(BackendChecks.BACKENDS).text("found-by");
-          proxy.component().checks().stream()
-              .filter(
-                  check ->
-                      check.isUp() && !query.isEmpty() && QueryFacts.of(query).tree().isPresent())
-              .flatMap(check -> QueryFacts.of(check.queries().get(0).text()).selectors().stream())
-              .findFirst()
-              .ifPresent(
-                  up ->
-                      queries.put(
-                          id,
-                          new Backend.Source(
-                              Query.of(
-                                  ParsedQuery.addMatchers(
-                                      String.join(",", up.normalizedMatchers()), query)),
-                              BackendChecks.labels(proxy))));
-        });
+    components.forEach((id, proxy) -> {
+      String query = proxy.source().map().section(BackendChecks.BACKENDS).text("found-by");
+      proxy.component().checks().stream()
+          .filter(
+              check -> check.isUp() && !query.isEmpty() && QueryFacts.of(query).tree().isPresent())
+          .flatMap(check -> QueryFacts.of(check.queries().get(0).text()).selectors().stream())
+          .findFirst()
+          .ifPresent(up ->
+              queries.put(
+                  id,
+                  new Backend.Source(
+                      Query.of(
+                          ParsedQuery.addMatchers(
+                              String.join(",", up.normalizedMatchers()), query)),
+                      BackendChecks.labels(proxy))));
+    });
     return queries;
   }
 
   /** An address may be only on the results of its probe, and not on {@code up}. */
   private static Map<String, Query> addresses(Map<String, LoadedComponent> components) {
     Map<String, Query> queries = new LinkedHashMap<>();
-    components.forEach(
-        (id, probe) ->
-            probe.component().checks().stream()
-                .filter(check -> isProbe(probe) && Signs.isBlackboxProbe(check))
-                .map(check -> check.queries().get(0))
-                .filter(query -> Queries.plain(query).isPresent())
-                .findFirst()
-                .ifPresent(query -> queries.put(id, query)));
+    components.forEach((id, probe) ->
+        probe.component().checks().stream()
+            .filter(check -> isProbe(probe) && Signs.isBlackboxProbe(check))
+            .map(check -> check.queries().get(0))
+            .filter(query -> Queries.plain(query).isPresent())
+            .findFirst()
+            .ifPresent(query -> queries.put(id, query)));
     return queries;
   }
 
@@ -296,12 +287,11 @@ public record WorkloadRules(
               workload.kind(),
               workload.name()));
       Labels series = Labels.of(labels);
-      named.forEach(
-          (id, selectors) ->
-              selectors.stream()
-                  .filter(one -> one.matches(series))
-                  .findAny()
-                  .ifPresent(any -> ids.add(id)));
+      named.forEach((id, selectors) ->
+          selectors.stream()
+              .filter(one -> one.matches(series))
+              .findAny()
+              .ifPresent(any -> ids.add(id)));
     }
     return ids;
   }
@@ -309,11 +299,10 @@ public record WorkloadRules(
   /** Returns those of all targets that a written component rates. */
   public static List<Target> targetsOf(LoadedComponent written, Inventory site) {
     return selectors(written, Signs::readsTargets)
-        .flatMap(
-            up ->
-                site.present().values().stream()
-                    .flatMap(List::stream)
-                    .filter(one -> up.matches(one.labels())))
+        .flatMap(up ->
+            site.present().values().stream()
+                .flatMap(List::stream)
+                .filter(one -> up.matches(one.labels())))
         .toList();
   }
 

@@ -103,11 +103,9 @@ public final class WorkloadStandIns {
   /** Returns maps, lists, strings and numbers as if they were written at a place. */
   public static Mapping keys(Map<?, ?> values, Place place) {
     Map<String, Node.Entry> entries = new TreeMap<>();
-    values.forEach(
-        (key, value) ->
-            entries.put(
-                key.toString(),
-                new Node.Entry(Scalar.of(key.toString(), place), node(value, place))));
+    values.forEach((key, value) ->
+        entries.put(
+            key.toString(), new Node.Entry(Scalar.of(key.toString(), place), node(value, place))));
     return new Mapping(entries, place);
   }
 

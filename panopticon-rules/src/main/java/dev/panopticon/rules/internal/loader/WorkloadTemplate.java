@@ -93,15 +93,11 @@ public record WorkloadTemplate(
       Optional<Sign> route =
           counters.get(i).stream()
               .findFirst()
-              .filter(
-                  own ->
-                      one.source().with().containsKey("service_route")
-                          && counters.stream().filter(others -> shareMetric(own, others)).count()
-                              > 1)
-              .map(
-                  own ->
-                      withLabel(
-                          own, String.valueOf(one.parameters().values().get("service_route"))));
+              .filter(own ->
+                  one.source().with().containsKey("service_route")
+                      && counters.stream().filter(others -> shareMetric(own, others)).count() > 1)
+              .map(own ->
+                  withLabel(own, String.valueOf(one.parameters().values().get("service_route"))));
       List<String> namespaces =
           namespacesOf(one, context).stream()
               .flatMap(matcher -> matcher.values().stream())
@@ -139,11 +135,10 @@ public record WorkloadTemplate(
   public static boolean shareMetric(Sign sign, List<Sign> others) {
     return sign.selectors().stream()
         .map(Queries::metric)
-        .anyMatch(
-            metric ->
-                others.stream()
-                    .flatMap(one -> one.selectors().stream())
-                    .anyMatch(one -> Queries.metric(one).equals(metric)));
+        .anyMatch(metric ->
+            others.stream()
+                .flatMap(one -> one.selectors().stream())
+                .anyMatch(one -> Queries.metric(one).equals(metric)));
   }
 
   private static Sign withLabel(Sign sign, String label) {
@@ -168,10 +163,9 @@ public record WorkloadTemplate(
             .map(name -> parameters.section(name).text("found-by"))
             .filter(query -> !query.isEmpty())
             .findFirst()
-            .map(
-                query ->
-                    Sign.of(hints.has("single") ? query + " or " + hints.text("single") : query)
-                        .within(where))
+            .map(query ->
+                Sign.of(hints.has("single") ? query + " or " + hints.text("single") : query)
+                    .within(where))
             .filter(sign -> !sign.selectors().isEmpty())
             .ifPresent(signs::add);
       }

@@ -112,12 +112,11 @@ record MapShapeHint(Mapping map, List<Slip> slips) {
 
   /** Reports it for a key. */
   void report(String key, Problems problems) {
-    slips.forEach(
-        slip ->
-            problems.add(
-                Code.SHAPE,
-                slip.place(),
-                "'%s' must be a map%s".formatted(key, slip.message()),
-                Notes.suggesting(slip.repair())));
+    slips.forEach(slip ->
+        problems.add(
+            Code.SHAPE,
+            slip.place(),
+            "'%s' must be a map%s".formatted(key, slip.message()),
+            Notes.suggesting(slip.repair())));
   }
 }

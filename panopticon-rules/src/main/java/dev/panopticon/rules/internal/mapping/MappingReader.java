@@ -221,13 +221,12 @@ public final class MappingReader {
    */
   public Optional<Node> meant(String key, Level level) {
     return map.get(key)
-        .or(
-            () ->
-                map.stream()
-                    .filter(entry -> !level.keys().contains(entry.name()))
-                    .filter(entry -> isNearest(entry.name(), key, level))
-                    .findFirst()
-                    .map(Node.Entry::value));
+        .or(() ->
+            map.stream()
+                .filter(entry -> !level.keys().contains(entry.name()))
+                .filter(entry -> isNearest(entry.name(), key, level))
+                .findFirst()
+                .map(Node.Entry::value));
   }
 
   private static boolean isNearest(String mistyped, String key, Level level) {

@@ -41,15 +41,12 @@ public final class NearMisses {
   /** Returns the label value that a selector probably means, given the series of its metric. */
   public static Optional<String> ofValue(Selector selector, List<Labels> series) {
     return unmet(selector, series)
-        .flatMap(
-            matcher ->
-                values(matcher.label(), series).stream()
-                    .filter(value -> isNear(matcher, value))
-                    .map(
-                        value ->
-                            "the label %s has values such as %s"
-                                .formatted(
-                                    matcher.writtenLabel(), Text.visible(Names.quoted(value)))))
+        .flatMap(matcher ->
+            values(matcher.label(), series).stream()
+                .filter(value -> isNear(matcher, value))
+                .map(value ->
+                    "the label %s has values such as %s"
+                        .formatted(matcher.writtenLabel(), Text.visible(Names.quoted(value)))))
         .findFirst();
   }
 
@@ -69,18 +66,13 @@ public final class NearMisses {
     List<String> values = values(matcher.label(), series);
     return alternatives(matcher).stream()
         .filter(wanted -> !values.contains(wanted))
-        .flatMap(
-            wanted ->
-                values.stream()
-                    .filter(
-                        value -> isTypo(wanted, value) && !matchesAny(matcher, Stream.of(value)))
-                    .map(
-                        value ->
-                            "no series has %s=%s; did you mean %s, which the pattern leaves out?"
-                                .formatted(
-                                    matcher.writtenLabel(),
-                                    Names.quoted(wanted),
-                                    Names.quoted(value))))
+        .flatMap(wanted ->
+            values.stream()
+                .filter(value -> isTypo(wanted, value) && !matchesAny(matcher, Stream.of(value)))
+                .map(value ->
+                    "no series has %s=%s; did you mean %s, which the pattern leaves out?"
+                        .formatted(
+                            matcher.writtenLabel(), Names.quoted(wanted), Names.quoted(value))))
         .map(Text::visible)
         .findFirst();
   }
@@ -103,10 +95,8 @@ public final class NearMisses {
 
   private static boolean matchesAny(Matcher matcher, Stream<String> values) {
     return Queries.plain(Query.of("m{%s}".formatted(matcher.text())))
-        .map(
-            plain ->
-                values.anyMatch(
-                    value -> plain.matches(Labels.of("m").with(matcher.label(), value))))
+        .map(plain ->
+            values.anyMatch(value -> plain.matches(Labels.of("m").with(matcher.label(), value))))
         .orElse(true);
   }
 

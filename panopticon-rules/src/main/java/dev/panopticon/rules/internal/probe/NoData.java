@@ -152,11 +152,10 @@ public final class NoData {
   public List<Dead> in(Check check) {
     return measuring(check).stream()
         .filter(this::isDoubtful)
-        .flatMap(
-            input ->
-                deadInAll(alternatives(input)).stream()
-                    .limit(1)
-                    .map(part -> new Dead(input, part.query(), part.text())))
+        .flatMap(input ->
+            deadInAll(alternatives(input)).stream()
+                .limit(1)
+                .map(part -> new Dead(input, part.query(), part.text())))
         .toList();
   }
 
@@ -219,11 +218,10 @@ public final class NoData {
 
   private boolean containsFallback(Part query) {
     return query.expression().all().stream()
-        .anyMatch(
-            part ->
-                part instanceof Binary binary
-                    && binary.operator().equals("or")
-                    && isFallback(query.to(binary.right())));
+        .anyMatch(part ->
+            part instanceof Binary binary
+                && binary.operator().equals("or")
+                && isFallback(query.to(binary.right())));
   }
 
   private static boolean isEmpty(Answer answer) {

@@ -48,21 +48,19 @@ public final class UnreadSeries {
     List<Optional<Matcher>> missed =
         selectors.stream()
             .filter(selector -> selector.isOf(series.metric()))
-            .map(
-                selector ->
-                    selector.labelMatchers().stream()
-                        .filter(one -> isMissedByMistake(one, series))
-                        .findFirst())
+            .map(selector ->
+                selector.labelMatchers().stream()
+                    .filter(one -> isMissedByMistake(one, series))
+                    .findFirst())
             .toList();
     if (mayReadAny || missed.isEmpty() || missed.contains(Optional.<Matcher>empty())) {
       return ofMetric(series.metric());
     }
     return missed
         .get(0)
-        .map(
-            matcher ->
-                "no query of the rules reads %s, so this changes nothing; they select %s"
-                    .formatted(series, matcher.normalized()));
+        .map(matcher ->
+            "no query of the rules reads %s, so this changes nothing; they select %s"
+                .formatted(series, matcher.normalized()));
   }
 
   private static boolean isMissedByMistake(Matcher matcher, Labels series) {

@@ -39,11 +39,10 @@ public record LabelSet(boolean areAll, List<String> labels) {
   private static LabelSet of(Call call) {
     if (call.isAggregation()) {
       return call.grouping()
-          .map(
-              named ->
-                  named.keyword().equals("by")
-                      ? new LabelSet(true, named.labels())
-                      : argument(call).without(named.labels()))
+          .map(named ->
+              named.keyword().equals("by")
+                  ? new LabelSet(true, named.labels())
+                  : argument(call).without(named.labels()))
           .orElse(NONE);
     }
     if (call.operands().isEmpty() || WITHOUT_LABELS.contains(call.name())) {

@@ -183,23 +183,16 @@ public final class TestSeries {
     return facts.ranges().stream()
         .max(Duration::compareTo)
         .filter(range -> previousScrape < 0 || previousScrape <= millisAt(at) - range.toMillis())
-        .filter(
-            range ->
-                facts.uses(
-                    "rate", "irate", "increase", "delta", "idelta", "deriv", "predict_linear"))
-        .map(
-            range ->
-                previousScrape < 0
-                    ? "a range needs two samples, so it is unknown before the second"
-                    : "a range of %s needs two samples: use an 'interval' of at most %s"
-                        .formatted(Durations.print(range), Durations.print(range.dividedBy(2))))
-        .map(
-            cause ->
-                new Answer.Failed(
-                    cause,
-                    Answer.Trouble.NO_ANSWER,
-                    /* isWrongQuery= */ false,
-                    Answer.Gap.REFILLING));
+        .filter(range ->
+            facts.uses("rate", "irate", "increase", "delta", "idelta", "deriv", "predict_linear"))
+        .map(range ->
+            previousScrape < 0
+                ? "a range needs two samples, so it is unknown before the second"
+                : "a range of %s needs two samples: use an 'interval' of at most %s"
+                    .formatted(Durations.print(range), Durations.print(range.dividedBy(2))))
+        .map(cause ->
+            new Answer.Failed(
+                cause, Answer.Trouble.NO_ANSWER, /* isWrongQuery= */ false, Answer.Gap.REFILLING));
   }
 
   private static Answer answer(Query query, SeriesStore series, Instant at) {

@@ -45,10 +45,9 @@ public final class Suppressions {
     suppressions
         .declared
         .entrySet()
-        .removeIf(
-            one ->
-                one.getValue().equals(Code.EVEN_QUORUM.id())
-                    && !one.getKey().source().equals(cluster.root().place().source()));
+        .removeIf(one ->
+            one.getValue().equals(Code.EVEN_QUORUM.id())
+                && !one.getKey().source().equals(cluster.root().place().source()));
     return suppressions;
   }
 
@@ -97,19 +96,18 @@ public final class Suppressions {
    * @param isLookedFor whether problems with a given code were searched for
    */
   public void reportStale(Predicate<String> isLookedFor, Problems problems) {
-    declared.forEach(
-        (place, code) -> {
-          boolean isForOtherSources = Code.isOfSource(code) && ShippedPacks.contain(place);
-          if (!used.contains(place) && isLookedFor.test(code) && !isForOtherSources) {
-            problems.add(
-                Code.STALE_SUPPRESSION,
-                place,
-                (Code.isKnown(code)
-                        ? "the suppression of %s has no effect here; remove it"
-                        : "there is no problem with the code %s; correct or remove the suppression")
-                    .formatted(code));
-          }
-        });
+    declared.forEach((place, code) -> {
+      boolean isForOtherSources = Code.isOfSource(code) && ShippedPacks.contain(place);
+      if (!used.contains(place) && isLookedFor.test(code) && !isForOtherSources) {
+        problems.add(
+            Code.STALE_SUPPRESSION,
+            place,
+            (Code.isKnown(code)
+                    ? "the suppression of %s has no effect here; remove it"
+                    : "there is no problem with the code %s; correct or remove the suppression")
+                .formatted(code));
+      }
+    });
   }
 
   private boolean isExpired(Mapping suppress) {

@@ -22,16 +22,15 @@ final class FenceHint {
     return IntStream.rangeClosed(1, (int) text.lines().count())
         .filter(line -> FENCE.matcher(source.line(line)).matches())
         .filter(line -> line == error.line() || Layout.indentation(source.line(line)) == 0)
-        .mapToObj(
-            line ->
-                new YamlHint(
-                    new Place(
-                        source,
-                        line,
-                        Layout.indentation(source.line(line)) + 1,
-                        source.line(line).strip().length()),
-                    "this is a code fence of Markdown, not YAML; remove the line",
-                    Optional.empty()))
+        .mapToObj(line ->
+            new YamlHint(
+                new Place(
+                    source,
+                    line,
+                    Layout.indentation(source.line(line)) + 1,
+                    source.line(line).strip().length()),
+                "this is a code fence of Markdown, not YAML; remove the line",
+                Optional.empty()))
         .toList();
   }
 }

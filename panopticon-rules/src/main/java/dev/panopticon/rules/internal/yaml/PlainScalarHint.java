@@ -62,9 +62,8 @@ public final class PlainScalarHint {
       case '!' ->
           negatedLabel(raw)
               .or(() -> negatedNumber(raw))
-              .or(
-                  () ->
-                      Optional.of(of(raw, "YAML reads '%s' as a tag".formatted(firstWord(text)))));
+              .or(() ->
+                  Optional.of(of(raw, "YAML reads '%s' as a tag".formatted(firstWord(text)))));
       case '&' -> Optional.of(of(raw, "YAML reads '&' as the start of an anchor"));
       case '*' ->
           Optional.of(

@@ -227,13 +227,12 @@ record SyntaxErrorHint(String problem, String context, Place place, Place begin)
       RawText raw = RawText.at(value.get());
       return PlainScalarHint.at(value.get())
           .or(() -> PlainScalarHint.trailingColon(raw, place))
-          .or(
-              () ->
-                  Optional.of(
-                      new YamlHint(
-                          place,
-                          "YAML reads ': ' inside a value as the start of a map; put the text in quotes",
-                          Optional.of(raw.quoted()))));
+          .or(() ->
+              Optional.of(
+                  new YamlHint(
+                      place,
+                      "YAML reads ': ' inside a value as the start of a map; put the text in quotes",
+                      Optional.of(raw.quoted()))));
     }
     int above = above(place.source(), place.line());
     if (above == 0 || !isKey) {

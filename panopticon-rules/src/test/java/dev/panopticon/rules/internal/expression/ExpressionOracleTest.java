@@ -60,10 +60,9 @@ class ExpressionOracleTest {
         Rows.with(
             row,
             Labels.of("m"),
-            Written.compile(
-                    problems ->
-                        new ExpressionCompiler(problems)
-                            .measure(Written.scalar(formula.text()), Formula.scope(row)))
+            Written.compile(problems ->
+                new ExpressionCompiler(problems)
+                    .measure(Written.scalar(formula.text()), Formula.scope(row)))
                 ::of);
 
     assertThat(actual + 0.0).as(formula.text()).isEqualTo(Double.valueOf(expected + 0.0));
@@ -89,10 +88,9 @@ class ExpressionOracleTest {
     return Rows.with(
         row,
         Labels.of("m"),
-        Written.compile(
-                problems ->
-                    new ExpressionCompiler(problems)
-                        .condition(Written.scalar(formula.text()), Formula.scope(row)))
+        Written.compile(problems ->
+            new ExpressionCompiler(problems)
+                .condition(Written.scalar(formula.text()), Formula.scope(row)))
             ::of);
   }
 
@@ -111,14 +109,13 @@ class ExpressionOracleTest {
                     Double.MIN_VALUE,
                     -0.0)));
     return Combinators.combine(number, number, number)
-        .as(
-            (x, y, z) -> {
-              Map<String, Double> row = new LinkedHashMap<>();
-              row.put("x", x);
-              row.put("y", y);
-              row.put("z", z);
-              return row;
-            });
+        .as((x, y, z) -> {
+          Map<String, Double> row = new LinkedHashMap<>();
+          row.put("x", x);
+          row.put("y", y);
+          row.put("z", z);
+          return row;
+        });
   }
 
   @Provide

@@ -170,11 +170,9 @@ class ExpressionResultsTest {
   @Test
   void condition_severalConjuncts_hasThemAsPartsWithTheirParameters() {
     Condition whole =
-        Written.compile(
-            problems ->
-                new ExpressionCompiler(problems)
-                    .condition(
-                        Written.scalar("x > 1\n  && (y < 2 || x > 3) && nodes > 1"), scope()));
+        Written.compile(problems ->
+            new ExpressionCompiler(problems)
+                .condition(Written.scalar("x > 1\n  && (y < 2 || x > 3) && nodes > 1"), scope()));
 
     assertThat(whole).hasToString("x > 1 && (y < 2 || x > 3) && nodes > 1 (nodes = 3)");
     assertThat(whole.parts())
@@ -185,10 +183,9 @@ class ExpressionResultsTest {
   @Test
   void condition_alternatives_haveNoParts() {
     Condition whole =
-        Written.compile(
-            problems ->
-                new ExpressionCompiler(problems)
-                    .condition(Written.scalar("x > 1 && y > 1 || y < 2"), scope()));
+        Written.compile(problems ->
+            new ExpressionCompiler(problems)
+                .condition(Written.scalar("x > 1 && y > 1 || y < 2"), scope()));
 
     assertThat(whole.parts()).isEmpty();
   }
@@ -202,9 +199,8 @@ class ExpressionResultsTest {
 
   private static Truth condition(String formula) {
     Condition condition =
-        Written.compile(
-            problems ->
-                new ExpressionCompiler(problems).condition(Written.scalar(formula), scope()));
+        Written.compile(problems ->
+            new ExpressionCompiler(problems).condition(Written.scalar(formula), scope()));
     return row(condition::of);
   }
 

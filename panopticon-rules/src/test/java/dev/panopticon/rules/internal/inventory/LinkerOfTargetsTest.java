@@ -42,27 +42,27 @@ class LinkerOfTargetsTest {
   @CsvSource(
       textBlock =
           """
-    api,                                    api
-    api.payments.example,                   ''
-    https://api.bank.co.uk:8443/pay,        ''
-    API.BANK.DE,                            ''
-    api.de,                                 ''
-    shop.partner.xn--p1ai,                  ''
-    api.partner.internal,                   ''
-    app1.partner.example,                   ''
-    app2.corp.example,                      shipments-api
-    app2,                                   shipments-api
-    api.internal,                           api
-    billing-api.internal,                   ''
-    api.service.consul,                     api
-    storefront.shop,                        storefront
-    storefront.shop.svc.cluster.local:80,   storefront
-    storefront-0.storefront-headless.shop.svc, storefront
-    storefront.bank.svc,                    ''
-    shop-admin.shop.svc,                    ''
-    cart.v1.CartService,                    cart
-    10.0.0.3,                               cart
-    """)
+          api,                                    api
+          api.payments.example,                   ''
+          https://api.bank.co.uk:8443/pay,        ''
+          API.BANK.DE,                            ''
+          api.de,                                 ''
+          shop.partner.xn--p1ai,                  ''
+          api.partner.internal,                   ''
+          app1.partner.example,                   ''
+          app2.corp.example,                      shipments-api
+          app2,                                   shipments-api
+          api.internal,                           api
+          billing-api.internal,                   ''
+          api.service.consul,                     api
+          storefront.shop,                        storefront
+          storefront.shop.svc.cluster.local:80,   storefront
+          storefront-0.storefront-headless.shop.svc, storefront
+          storefront.bank.svc,                    ''
+          shop-admin.shop.svc,                    ''
+          cart.v1.CartService,                    cart
+          10.0.0.3,                               cart
+          """)
   void host_withDots_isNeverMatchedByOneWord(String host, String expected) {
     assertThat(ids(linker.ofHost(host, Linker.ANY_NAMESPACE))).isEqualTo(expected);
   }
@@ -71,23 +71,23 @@ class LinkerOfTargetsTest {
   @CsvSource(
       textBlock =
           """
-    shop-storefront-80@kubernetes,                  storefront
-    shop-storefront-web@kubernetes,                 storefront
-    shop-storefront-80,                             storefront
-    shop-storefront-0a1b2c3d4e5f6a7b8c9d@kubernetescrd, storefront
-    shop-shop-80@kubernetes,                        shop
-    shop-admin-80@kubernetes,                       ''
-    shop-cart-80@kubernetes,                        ''
-    bank-storefront-80@kubernetes,                  ''
-    shop-test-cart-8080@kubernetes,                 cart
-    prod-shipments-api-80@kubernetes,               shipments-api
-    shop_storefront_80,                             storefront
-    shop-test_svc_cart_http,                        cart
-    shop/storefront/80/da39a3ee5e,                  storefront
-    outbound|80||storefront.shop.svc.cluster.local, storefront
-    storefront@file,                                storefront
-    be_storefront_8080,                             storefront
-    """)
+          shop-storefront-80@kubernetes,                  storefront
+          shop-storefront-web@kubernetes,                 storefront
+          shop-storefront-80,                             storefront
+          shop-storefront-0a1b2c3d4e5f6a7b8c9d@kubernetescrd, storefront
+          shop-shop-80@kubernetes,                        shop
+          shop-admin-80@kubernetes,                       ''
+          shop-cart-80@kubernetes,                        ''
+          bank-storefront-80@kubernetes,                  ''
+          shop-test-cart-8080@kubernetes,                 cart
+          prod-shipments-api-80@kubernetes,               shipments-api
+          shop_storefront_80,                             storefront
+          shop-test_svc_cart_http,                        cart
+          shop/storefront/80/da39a3ee5e,                  storefront
+          outbound|80||storefront.shop.svc.cluster.local, storefront
+          storefront@file,                                storefront
+          be_storefront_8080,                             storefront
+          """)
   void backend_isMatchedByTheSchemeOfItsProxy(String name, String expected) {
     Backend backend =
         new Backend(Job.whole("proxy", Job.UP), Map.of("service", name), Set.of(name));

@@ -130,11 +130,10 @@ final class ReferenceText {
   /** Keys that mean the same in several of the main maps. */
   private static void shared(StringBuilder text) {
     text.append("\n## Shared keys\n");
-    SHARED.forEach(
-        (purpose, keys) -> {
-          text.append("\n### ").append(purpose).append("\n\n");
-          table(keys, text);
-        });
+    SHARED.forEach((purpose, keys) -> {
+      text.append("\n### ").append(purpose).append("\n\n");
+      table(keys, text);
+    });
   }
 
   private static List<Key> sharedKeys() {

@@ -131,14 +131,12 @@ final class SchemaText {
     Map<String, Object> properties = new LinkedHashMap<>();
     level.described().stream()
         .filter(key -> !kind.equals(CHANGES) || !Level.OF_FILES.contains(key.name()))
-        .forEach(
-            key ->
-                properties.put(
-                    key.name(),
-                    property(
-                        key,
-                        kind.equals(INHERITED)
-                            || (changes && !Level.OF_FILES.contains(key.name())))));
+        .forEach(key ->
+            properties.put(
+                key.name(),
+                property(
+                    key,
+                    kind.equals(INHERITED) || (changes && !Level.OF_FILES.contains(key.name())))));
     if (level == Level.CLUSTER) {
       properties.put(COMPONENTS, kind.equals(INHERITED) ? inheritedComponents() : components());
     }

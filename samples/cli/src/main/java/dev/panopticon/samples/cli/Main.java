@@ -148,11 +148,10 @@ public final class Main {
         .setErr(writer(shell.err()))
         .setColorScheme(
             CommandLine.Help.defaultColorScheme(shell.wantsColour() ? Ansi.ON : Ansi.OFF))
-        .setParameterExceptionHandler(
-            (wrong, given) ->
-                FolderFiles.lacksRules(wrong, List.of(given))
-                    ? inFolder(shell, errors, wrong.getCommandLine(), given)
-                    : errors.handleParseException(wrong, given))
+        .setParameterExceptionHandler((wrong, given) ->
+            FolderFiles.lacksRules(wrong, List.of(given))
+                ? inFolder(shell, errors, wrong.getCommandLine(), given)
+                : errors.handleParseException(wrong, given))
         .setExecutionExceptionHandler(errors);
   }
 

@@ -119,9 +119,8 @@ class AnyServiceIT {
   static Stream<Scene> playedScenes() throws IOException {
     boolean areChosen = System.getProperty("scenes") != null;
     return scenes()
-        .filter(
-            scene ->
-                areChosen || scene.name().equals("sidecars") || TestSize.includes(scene.name(), 8));
+        .filter(scene ->
+            areChosen || scene.name().equals("sidecars") || TestSize.includes(scene.name(), 8));
   }
 
   @BeforeAll
@@ -129,13 +128,11 @@ class AnyServiceIT {
     Path program = Programs.require("prometheus", "prometheus");
     List<String> samples = new ArrayList<>();
     scenes()
-        .forEach(
-            scene ->
-                scene
-                    .series()
-                    .forEach(
-                        (series, values) ->
-                            samples.addAll(samples(series, values, end - scene.changeSeconds()))));
+        .forEach(scene ->
+            scene
+                .series()
+                .forEach((series, values) ->
+                    samples.addAll(samples(series, values, end - scene.changeSeconds()))));
     Backfill.write(samples, data);
     prometheus = ServerProcess.startPrometheus(program, "", data);
   }
@@ -239,11 +236,11 @@ class AnyServiceIT {
       delimiter = '|',
       textBlock =
           """
-    second-namespace   | where: { namespace: bank }
-          later-workload     | where: { pod: "cart-api-*", namespace: shop }
-    well-known-renamed | service_requests: till_responses_total
-    one-job-of-jvms    | cart has new instances; write `where: { instance: [
-    """)
+          second-namespace   | where: { namespace: bank }
+                later-workload     | where: { pod: "cart-api-*", namespace: shop }
+          well-known-renamed | service_requests: till_responses_total
+          one-job-of-jvms    | cart has new instances; write `where: { instance: [
+          """)
   void comparedWith_changedSite_namesTheEdit(String scene, String edit, @TempDir Path folder)
       throws IOException, DraftException {
     Map<String, String> where = Map.of("cluster", scene);
@@ -344,10 +341,9 @@ class AnyServiceIT {
                     .replace("components:\n", "components:\n  old: { jobs: old, voters: 1 }\n")
                 + tail)
             .lines()
-            .map(
-                line ->
-                    " ".repeat((line.length() - line.stripLeading().length()) / 2 * step)
-                        + line.stripLeading())
+            .map(line ->
+                " ".repeat((line.length() - line.stripLeading().length()) / 2 * step)
+                    + line.stripLeading())
             .toList();
     String lineBreak = isCrlf ? "\r\n" : "\n";
     Path file = Files.writeString(folder.resolve("cluster.yaml"), String.join(lineBreak, edited));
@@ -408,9 +404,8 @@ class AnyServiceIT {
           queries -> {
             Snapshot real = fetch(source, queries, Instant.ofEpochSecond(end));
             Map<Query, Answer> answers = new HashMap<>(real.answers());
-            answers.replaceAll(
-                (query, answer) ->
-                    query.text().contains("__name__=~") ? Answer.rejected("no") : answer);
+            answers.replaceAll((query, answer) ->
+                query.text().contains("__name__=~") ? Answer.rejected("no") : answer);
             return new Snapshot(real.at(), answers);
           };
 

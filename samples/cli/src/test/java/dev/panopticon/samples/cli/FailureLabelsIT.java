@@ -37,16 +37,16 @@ class FailureLabelsIT {
 
   private static final String RULES =
       """
-    panopticon: 1
-    cluster: shop
-    components:
-      web:
-        runbook: Read the log.
-        jobs: web
-        voters: 1
-        checks:
-          errors: { requests: %s, failed: %s, healthy: 1%% }
-    """;
+      panopticon: 1
+      cluster: shop
+      components:
+        web:
+          runbook: Read the log.
+          jobs: web
+          voters: 1
+          checks:
+            errors: { requests: %s, failed: %s, healthy: 1%% }
+      """;
 
   @TempDir private Path folder;
   private ServerProcess prometheus;

@@ -95,9 +95,8 @@ class FamiliesIT {
             List.of("stalled", "payment", "payment warning"),
             List.of("dark", "web", "web warning"));
     return Stream.of(
-            ofAll.flatMap(
-                event ->
-                    Stream.concat(BY_CALLS.stream(), Stream.of(SPRING)).map(p -> of(p, event))),
+            ofAll.flatMap(event ->
+                Stream.concat(BY_CALLS.stream(), Stream.of(SPRING)).map(p -> of(p, event))),
             ofCalls.flatMap(event -> BY_CALLS.stream().map(pack -> of(pack, event))),
             Stream.of(
                 of(

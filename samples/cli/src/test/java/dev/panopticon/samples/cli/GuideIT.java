@@ -256,11 +256,10 @@ class GuideIT {
   private static String pattern(String shown) {
     return shown
         .lines()
-        .map(
-            line ->
-                line.equals("...")
-                    ? "(?s:.*?)"
-                    : Pattern.quote(line).replace(" ...", " \\E.*\\Q") + "\n")
+        .map(line ->
+            line.equals("...")
+                ? "(?s:.*?)"
+                : Pattern.quote(line).replace(" ...", " \\E.*\\Q") + "\n")
         .collect(Collectors.joining());
   }
 
@@ -274,17 +273,16 @@ class GuideIT {
 
     assertThat(RuleFiles.lint(file(), Map.of(), LocalDate.EPOCH)).as(block).isEmpty();
     if (edit.get("components") instanceof Map<?, ?> components) {
-      components.forEach(
-          (id, keys) -> {
-            assertThat(
-                    unedited.component(id.toString()).isPresent()
-                        || COPY.matcher(block).results().anyMatch(one -> one.group(1).equals(id)))
-                .as(block)
-                .isTrue();
-            assertThat(found.component(id.toString()).isEmpty())
-                .as(block)
-                .isEqualTo(keys.equals(Map.of("enabled", false)));
-          });
+      components.forEach((id, keys) -> {
+        assertThat(
+                unedited.component(id.toString()).isPresent()
+                    || COPY.matcher(block).results().anyMatch(one -> one.group(1).equals(id)))
+            .as(block)
+            .isTrue();
+        assertThat(found.component(id.toString()).isEmpty())
+            .as(block)
+            .isEqualTo(keys.equals(Map.of("enabled", false)));
+      });
     }
   }
 
@@ -294,11 +292,8 @@ class GuideIT {
     Map<String, Map<String, Object>> copy = yaml.load(draft.text());
     COPY.matcher(block)
         .results()
-        .forEach(
-            one ->
-                rules
-                    .get("components")
-                    .put(one.group(1), copy.get("components").get("linux-host")));
+        .forEach(one ->
+            rules.get("components").put(one.group(1), copy.get("components").get("linux-host")));
     return load(yaml.dump(merged(rules, yaml.load(block))));
   }
 

@@ -132,10 +132,8 @@ class InitEvidenceIT {
             target.job().label(),
             PACKS.packs().stream()
                 .filter(Pack::isSystem)
-                .filter(
-                    pack ->
-                        seen.isOf(pack, target)
-                            || seen.systems(target).contains(pack.hints().single()))
+                .filter(pack ->
+                    seen.isOf(pack, target) || seen.systems(target).contains(pack.hints().single()))
                 .map(Pack::name)
                 .sorted()
                 .toList());

@@ -104,11 +104,10 @@ class InitFilesTest {
       throws IOException, DraftException {
     RecordedSite site = RecordedSite.read("packs-ensembles");
     Map<String, List<Sample>> answers = new HashMap<>(site.answers());
-    answers.replaceAll(
-        (query, samples) ->
-            samples.stream()
-                .map(one -> one.value() == 3 ? Sample.of(one.labels(), servers) : one)
-                .toList());
+    answers.replaceAll((query, samples) ->
+        samples.stream()
+            .map(one -> one.value() == 3 ? Sample.of(one.labels(), servers) : one)
+            .toList());
     RecordedSite resized = new RecordedSite(site.where(), answers);
     ClusterDraft draft = resized.draft();
     Cluster loaded = RuleFiles.parse("cluster.yaml", draft.text(), Map.of());
@@ -127,10 +126,10 @@ class InitFilesTest {
       delimiter = '|',
       textBlock =
           """
-    as written         | 'labels: { team: $1 }'   | 'labels: { team: people }'
-    with other names   | 'labels: { team: t-$1 }' | 'labels: { team: t-people }'
-    without any labels | ''                       | ''
-    """)
+          as written         | 'labels: { team: $1 }'   | 'labels: { team: people }'
+          with other names   | 'labels: { team: t-$1 }' | 'labels: { team: t-people }'
+          without any labels | ''                       | ''
+          """)
   void addedTo_newComponent_getsTheTeamThatTheFileGivesToItsStack(
       String name, String written, String added) throws IOException, DraftException {
     ClusterDraft draft = RecordedSite.read("cause-company").draft();
@@ -202,13 +201,12 @@ class InitFilesTest {
                 .toList());
 
     Cluster found =
-        cluster.discover(
-            queries ->
-                new Snapshot(
-                    Instant.EPOCH,
-                    queries.stream()
-                        .distinct()
-                        .collect(Collectors.toMap(query -> query, query -> rows))));
+        cluster.discover(queries ->
+            new Snapshot(
+                Instant.EPOCH,
+                queries.stream()
+                    .distinct()
+                    .collect(Collectors.toMap(query -> query, query -> rows))));
 
     assertThat(found.component("later").orElseThrow().labels().getOrDefault("team", ""))
         .isEqualTo(team);
@@ -220,15 +218,13 @@ class InitFilesTest {
       throws IOException, DraftException {
     RecordedSite site = RecordedSite.read("cause-ingress");
     site.answers()
-        .replaceAll(
-            (query, samples) ->
-                samples.stream()
-                    .map(
-                        one ->
-                            !one.labels().value("instance").isEmpty()
-                                ? Sample.of(one.labels().with("team", team), one.value())
-                                : one)
-                    .toList());
+        .replaceAll((query, samples) ->
+            samples.stream()
+                .map(one ->
+                    !one.labels().value("instance").isEmpty()
+                        ? Sample.of(one.labels().with("team", team), one.value())
+                        : one)
+                .toList());
 
     String text = site.draft().text();
 

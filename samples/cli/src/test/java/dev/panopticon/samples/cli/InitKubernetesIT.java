@@ -74,10 +74,9 @@ class InitKubernetesIT {
         exchange -> {
           long now = Instant.now().getEpochSecond();
           StringBuilder text = new StringBuilder("version " + version + "\n");
-          clusters.forEach(
-              (name, lines) ->
-                  text.append(
-                      changing.contains(name) ? lines : lines.replace("\n", " " + now + "000\n")));
+          clusters.forEach((name, lines) ->
+              text.append(
+                  changing.contains(name) ? lines : lines.replace("\n", " " + now + "000\n")));
           exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4");
           exchange.sendResponseHeaders(200, 0);
           exchange
@@ -199,11 +198,10 @@ class InitKubernetesIT {
     serve(cluster, absent, down);
     serve(cluster, absent, down + "|10.0.0.3");
     Polling.await()
-        .untilAsserted(
-            () ->
-                assertThat(CommandRun.inFolder(folder, Map.of(), "status", "--deadline=1m").out())
-                    .contains(": WARNING at ", "\nk3 is gone")
-                    .containsOnlyOnce("First:"));
+        .untilAsserted(() ->
+            assertThat(CommandRun.inFolder(folder, Map.of(), "status", "--deadline=1m").out())
+                .contains(": WARNING at ", "\nk3 is gone")
+                .containsOnlyOnce("First:"));
   }
 
   @Test

@@ -104,10 +104,9 @@ class InitLargeSiteIT {
           .anyMatch(line -> line.matches("http-service: .* and 997 more"));
     }
     assertThat(logged("large"))
-        .allSatisfy(
-            line ->
-                assertThat(line.split("\"query\":\"|\",\"start\"", -1)[1].replace("\\\"", "\""))
-                    .hasSizeLessThan(16_384));
+        .allSatisfy(line ->
+            assertThat(line.split("\"query\":\"|\",\"start\"", -1)[1].replace("\\\"", "\""))
+                .hasSizeLessThan(16_384));
     assertThat(requestSamplesOfTheDay("large")).isEqualTo(22); // of the idle and the stopped job
   }
 

@@ -28,15 +28,15 @@ class InitMixedJobsTest {
       delimiter = '|',
       textBlock =
           """
-    a:9090=prometheus b:9100=linux-host c:9100=down | prometheus linux-host linux-host
-    a:9090=prometheus b:9100=linux-host c:80=down   | prometheus linux-host c-80
-    a:9100=linux-host a:8080=up b:8080=up           | linux-host all-8080 all-8080
-    a:9100=linux-host cart:8080=up web:8080=up      | linux-host cart-8080 web-8080
-    a:9100=linux-host b:9100=up c:9101=down         | all all all
-    a:9121=redis a:9122=up                          | all all
-    a:2379=etcd a:2479=etcd a:2579=up               | all all all
-    a:80=up b:81=up                                 | all all
-    """)
+          a:9090=prometheus b:9100=linux-host c:9100=down | prometheus linux-host linux-host
+          a:9090=prometheus b:9100=linux-host c:80=down   | prometheus linux-host c-80
+          a:9100=linux-host a:8080=up b:8080=up           | linux-host all-8080 all-8080
+          a:9100=linux-host cart:8080=up web:8080=up      | linux-host cart-8080 web-8080
+          a:9100=linux-host b:9100=up c:9101=down         | all all all
+          a:9121=redis a:9122=up                          | all all
+          a:2379=etcd a:2479=etcd a:2579=up               | all all all
+          a:80=up b:81=up                                 | all all
+          """)
   void byLabels_givesEachProgramItsOwnPart(String written, String expected) {
     List<Target> targets = new ArrayList<>();
     Map<List<String>, Set<String>> systems = new HashMap<>();

@@ -126,11 +126,10 @@ class InitPacksIT {
       Stream.concat(
               Stream.of("up", "kube_deployment_spec_replicas", "kube_statefulset_replicas"),
               PACKS.packs().stream()
-                  .flatMap(
-                      pack ->
-                          Stream.concat(
-                              pack.selectors().stream(),
-                              Stream.of(pack.hints().members(), pack.hints().single()))))
+                  .flatMap(pack ->
+                      Stream.concat(
+                          pack.selectors().stream(),
+                          Stream.of(pack.hints().members(), pack.hints().single()))))
           .flatMap(selectors -> Stream.of(selectors.split(" or ", -1)))
           .map(selector -> selector.replaceFirst("\\{.*", ""))
           .collect(Collectors.toSet());
@@ -222,11 +221,10 @@ class InitPacksIT {
     for (String team : List.of("orders-", "search-")) {
       for (Sample sample : withIdentities(samples(pack))) {
         Map<String, String> labels = new HashMap<>(sample.labels().asMap());
-        labels.replaceAll(
-            (label, value) ->
-                (label.matches(IDENTITIES) && !value.isEmpty()) || value.endsWith(":27017")
-                    ? team + value
-                    : value);
+        labels.replaceAll((label, value) ->
+            (label.matches(IDENTITIES) && !value.isEmpty()) || value.endsWith(":27017")
+                ? team + value
+                : value);
         Sample renamed = Sample.of(Labels.of(labels), sample.value());
         both.add(sample.time().map(renamed::at).orElse(renamed));
       }
@@ -257,9 +255,8 @@ class InitPacksIT {
   private static List<String> causes(ClusterStatus sound, Set<String> dead) {
     Snapshot before = sound.scenario().snapshot();
     Map<Query, Answer> answers = new HashMap<>(before.answers());
-    answers.replaceAll(
-        (query, answer) ->
-            Answers.edited(answer, all -> all.flatMap(one -> afterDeathOf(dead, one))));
+    answers.replaceAll((query, answer) ->
+        Answers.edited(answer, all -> all.flatMap(one -> afterDeathOf(dead, one))));
     return sound.cluster().evaluate(new Snapshot(before.at(), answers)).rootCauses().stream()
         .map(RootCause::id)
         .toList();

@@ -204,11 +204,10 @@ class InitServersIT {
         queries -> {
           Snapshot snapshot = source.fetch(queries);
           Map<Query, Answer> answers = new HashMap<>(snapshot.answers());
-          answers.replaceAll(
-              (query, answer) ->
-                  query.text().matches("(?s).*(__name__[=!]~|\\(\\{job).*")
-                      ? Answer.rejected("unsupported")
-                      : answer);
+          answers.replaceAll((query, answer) ->
+              query.text().matches("(?s).*(__name__[=!]~|\\(\\{job).*")
+                  ? Answer.rejected("unsupported")
+                  : answer);
           return snapshot.with(answers);
         };
     Map<String, String> where = Map.of("cluster", "exporter");

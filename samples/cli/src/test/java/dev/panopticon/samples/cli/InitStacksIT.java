@@ -184,10 +184,9 @@ class InitStacksIT {
   private static List<String> edges(Path file) {
     Cluster cluster = RuleOptions.read(file);
     return cluster.components().stream()
-        .flatMap(
-            from ->
-                from.dependencies().stream()
-                    .map(edge -> from.id() + " " + edge.impact().word() + " " + edge.on()))
+        .flatMap(from ->
+            from.dependencies().stream()
+                .map(edge -> from.id() + " " + edge.impact().word() + " " + edge.on()))
         .toList();
   }
 

@@ -172,10 +172,9 @@ record LargeFiles(Path folder) {
     write(
         "alerts.yaml",
         IntStream.range(0, 1_000)
-            .mapToObj(
-                group ->
-                    "groups:\n- name: group%d\n  rules:\n".formatted(group)
-                        + lines(each, i -> alert.formatted(group * each + i, description)))
+            .mapToObj(group ->
+                "groups:\n- name: group%d\n  rules:\n".formatted(group)
+                    + lines(each, i -> alert.formatted(group * each + i, description)))
             .collect(Collectors.joining("---\n")));
   }
 

@@ -145,7 +145,8 @@ final class ManagedService implements AutoCloseable {
     String error =
         """
         {"error": {"code": 400, "status": "INVALID_ARGUMENT", "message": \
-        "Invalid JSON payload received. Unknown name \\"%s\\": Cannot bind query parameter."}}""";
+        "Invalid JSON payload received. Unknown name \\"%s\\": Cannot bind query parameter."}}\
+        """;
     return parameters.keySet().stream()
         .filter(name -> !known.contains(name))
         .findFirst()
@@ -156,7 +157,8 @@ final class ManagedService implements AutoCloseable {
     String error =
         """
         {"status": "error", "errorType": "bad_data", "error": \
-        "invalid parameter \\"query\\": =~ is an unsupported matchtype for the __name__ label"}""";
+        "invalid parameter \\"query\\": =~ is an unsupported matchtype for the __name__ label"}\
+        """;
     return NAME_PATTERN.matcher(parameters.get("query")).find()
         ? Optional.of(new Reply(400, error))
         : Optional.empty();

@@ -175,30 +175,29 @@ class NagiosIT {
         }
         """);
     String java = String.join(" ", RunnableJarIT.java());
-    SERVICES.forEach(
-        (name, source) ->
-            objects.append(
-                """
-                define command {
-                  command_name NAME
-                  command_line JAVA status RULES SOURCE --format nagios
-                }
-                define service {
-                  host_name cluster
-                  service_description NAME
-                  check_command NAME
-                  max_check_attempts 1
-                  check_interval 1
-                  retry_interval 1
-                  check_period always
-                  contacts nobody
-                  notification_period always
-                }
-                """
-                    .replace("NAME", name)
-                    .replace("JAVA", java)
-                    .replace("RULES", RULES)
-                    .replace("SOURCE", source)));
+    SERVICES.forEach((name, source) ->
+        objects.append(
+            """
+            define command {
+              command_name NAME
+              command_line JAVA status RULES SOURCE --format nagios
+            }
+            define service {
+              host_name cluster
+              service_description NAME
+              check_command NAME
+              max_check_attempts 1
+              check_interval 1
+              retry_interval 1
+              check_period always
+              contacts nobody
+              notification_period always
+            }
+            """
+                .replace("NAME", name)
+                .replace("JAVA", java)
+                .replace("RULES", RULES)
+                .replace("SOURCE", source)));
     return objects.toString();
   }
 }

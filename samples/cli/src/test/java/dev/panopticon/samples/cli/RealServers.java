@@ -138,11 +138,10 @@ final class RealServers implements AutoCloseable {
     Polling.await()
         .alias(text)
         .pollInterval(Duration.ofMillis(250))
-        .until(
-            () ->
-                Objects.requireNonNull(source).fetch(Set.of(query)).answer(query)
-                        instanceof Answer.Samples found
-                    && !found.samples().isEmpty());
+        .until(() ->
+            Objects.requireNonNull(source).fetch(Set.of(query)).answer(query)
+                    instanceof Answer.Samples found
+                && !found.samples().isEmpty());
   }
 
   ClusterStatus status() {
@@ -153,16 +152,15 @@ final class RealServers implements AutoCloseable {
   void await(String component, String check, Rating rating) {
     Polling.await()
         .pollInterval(Duration.ofMillis(500))
-        .untilAsserted(
-            () -> {
-              ClusterStatus status = status();
-              assertThat(
-                      status.component(component).orElseThrow().checks().stream()
-                          .filter(one -> one.check().id().equals(check))
-                          .map(CheckStatus::rating))
-                  .as(status::explain)
-                  .containsExactly(rating);
-            });
+        .untilAsserted(() -> {
+          ClusterStatus status = status();
+          assertThat(
+                  status.component(component).orElseThrow().checks().stream()
+                      .filter(one -> one.check().id().equals(check))
+                      .map(CheckStatus::rating))
+              .as(status::explain)
+              .containsExactly(rating);
+        });
   }
 
   @Override

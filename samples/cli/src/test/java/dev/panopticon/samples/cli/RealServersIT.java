@@ -215,7 +215,8 @@ class RealServersIT {
           static_configs: [{ targets: ['127.0.0.1:%1$d', '127.0.0.2:%1$d'] }], relabel_configs: [\
           { source_labels: [__address__], target_label: __param_target }, \
           { source_labels: [__address__], target_label: instance }, \
-          { target_label: __address__, replacement: '127.0.0.1:%2$d' }]"""
+          { target_label: __address__, replacement: '127.0.0.1:%2$d' }]\
+          """
               .formatted(
                   port, site.exporter("%s --config.file=%s", blackbox, site.write("m", modules))));
 

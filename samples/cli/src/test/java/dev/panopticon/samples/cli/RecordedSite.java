@@ -105,22 +105,21 @@ record RecordedSite(Map<String, String> where, Map<String, List<Sample>> answers
   private Snapshot keep(Snapshot snapshot) {
     snapshot
         .answers()
-        .forEach(
-            (query, answer) -> {
-              if (answer instanceof Answer.Samples found) {
-                List<MatchResult> terms = terms(query);
-                if (terms.isEmpty()) {
-                  answers.put(query.text(), found.samples());
-                }
-                for (MatchResult term : terms) {
-                  answers.put(
-                      term.group(1),
-                      found.samples().stream()
-                          .filter(one -> one.labels().value(FOUND).equals(term.group(2)))
-                          .toList());
-                }
-              }
-            });
+        .forEach((query, answer) -> {
+          if (answer instanceof Answer.Samples found) {
+            List<MatchResult> terms = terms(query);
+            if (terms.isEmpty()) {
+              answers.put(query.text(), found.samples());
+            }
+            for (MatchResult term : terms) {
+              answers.put(
+                  term.group(1),
+                  found.samples().stream()
+                      .filter(one -> one.labels().value(FOUND).equals(term.group(2)))
+                      .toList());
+            }
+          }
+        });
     answers.values().removeIf(List::isEmpty);
     return snapshot;
   }

@@ -95,11 +95,8 @@ class RightCauseIT {
     String only = System.getProperty("scenes");
     return scenes().stream()
         .filter(scene -> !scene.name().isEmpty())
-        .filter(
-            scene ->
-                only == null
-                    ? TestSize.includes(scene.toString(), 3)
-                    : scene.toString().matches(only));
+        .filter(scene ->
+            only == null ? TestSize.includes(scene.toString(), 3) : scene.toString().matches(only));
   }
 
   @BeforeAll
@@ -121,25 +118,22 @@ class RightCauseIT {
     scene.usual().keySet().forEach(key -> usual.putIfAbsent(key.split(" ", 2)[0] + " up{}", "1"));
     scene.changed().keySet().forEach(key -> usual.putIfAbsent(key, "-"));
     List<String> samples = new ArrayList<>();
-    usual.forEach(
-        (key, calm) -> {
-          String[] parts = key.split(" ", 2);
-          String[] target = parts[0].split("@", 3);
-          String labels =
-              "{cluster=\"%s\",job=\"%s\",instance=\"%s\",%s"
-                  .formatted(scene, target[0], target[1], target.length > 2 ? target[2] + "," : "");
-          String series = parts[1].replace("{", labels).replace(",}", "}");
-          double count = 0;
-          for (int at = 3 * FAULT; at < (scene.name().isEmpty() ? FUTURE : STEP); at += STEP) {
-            String value =
-                at >= FAULT && at < REPAIR ? scene.changed().getOrDefault(key, calm) : calm;
-            if (!value.equals("-")) {
-              count += STEP * Double.parseDouble(value);
-              samples.add(
-                  series + " " + (value.startsWith("+") ? count : value) + " " + (now + at));
-            }
-          }
-        });
+    usual.forEach((key, calm) -> {
+      String[] parts = key.split(" ", 2);
+      String[] target = parts[0].split("@", 3);
+      String labels =
+          "{cluster=\"%s\",job=\"%s\",instance=\"%s\",%s"
+              .formatted(scene, target[0], target[1], target.length > 2 ? target[2] + "," : "");
+      String series = parts[1].replace("{", labels).replace(",}", "}");
+      double count = 0;
+      for (int at = 3 * FAULT; at < (scene.name().isEmpty() ? FUTURE : STEP); at += STEP) {
+        String value = at >= FAULT && at < REPAIR ? scene.changed().getOrDefault(key, calm) : calm;
+        if (!value.equals("-")) {
+          count += STEP * Double.parseDouble(value);
+          samples.add(series + " " + (value.startsWith("+") ? count : value) + " " + (now + at));
+        }
+      }
+    });
     return samples;
   }
 

@@ -70,9 +70,8 @@ class SameCausesTest {
     for (Path state : states()) {
       RecordedSamples.read(state, SWARM.queries(), Instant.EPOCH).samples().stream()
           .collect(Collectors.groupingBy(sample -> sample.labels().value("instance")))
-          .forEach(
-              (target, own) ->
-                  targets.merge(target, own, (old, other) -> random.nextInt(5) == 0 ? other : old));
+          .forEach((target, own) ->
+              targets.merge(target, own, (old, other) -> random.nextInt(5) == 0 ? other : old));
     }
     String lost = "node" + random.nextInt(6);
     List<Sample> samples = new ArrayList<>();
@@ -120,10 +119,9 @@ class SameCausesTest {
           .hasSameElementsAs(
               causes.stream()
                   .flatMap(cause -> cause.byNode().stream())
-                  .filter(
-                      node ->
-                          !node.roots().isEmpty()
-                              || guessedOutages(status).anyMatch(node.explains()::contains))
+                  .filter(node ->
+                      !node.roots().isEmpty()
+                          || guessedOutages(status).anyMatch(node.explains()::contains))
                   .flatMap(node -> node.nodes().stream())
                   .toList());
     }

@@ -131,12 +131,12 @@ class SilentGapsTest {
       delimiter = '|',
       textBlock =
           """
-      restarts: { query: worker_restarts, healthy: value < 3 } | true
-      traffic: { query: sent_bytes, healthy: value < 3 }       | true
-      errors: { query: log_errors, healthy: value < 3 }        | true
-      restarts: { healthy: value < 9 }                         | false
-      backlog: { query: orders, healthy: value < 3 }           | false
-      """)
+          restarts: { query: worker_restarts, healthy: value < 3 } | true
+          traffic: { query: sent_bytes, healthy: value < 3 }       | true
+          errors: { query: log_errors, healthy: value < 3 }        | true
+          restarts: { healthy: value < 9 }                         | false
+          backlog: { query: orders, healthy: value < 3 }           | false
+          """)
   void check_thatReplacesOneOfAPack_isReported(String check, boolean isReported)
       throws IOException {
     Path file =

@@ -98,16 +98,15 @@ final class SimulatedKubernetes {
           values[i] = one.getValue();
         }
       }
-      series.forEach(
-          (key, values) -> {
-            Map<String, String> labels = labels(key);
-            request.add(
-                labels.get("__name__"),
-                labels,
-                SCRAPES_PER_REQUEST * step,
-                step,
-                age -> values[SCRAPES_PER_REQUEST - age / step]);
-          });
+      series.forEach((key, values) -> {
+        Map<String, String> labels = labels(key);
+        request.add(
+            labels.get("__name__"),
+            labels,
+            SCRAPES_PER_REQUEST * step,
+            step,
+            age -> values[SCRAPES_PER_REQUEST - age / step]);
+      });
       request.sendTo(server);
     }
   }

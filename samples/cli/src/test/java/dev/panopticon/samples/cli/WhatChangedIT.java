@@ -192,13 +192,13 @@ class WhatChangedIT {
       delimiter = '|',
       textBlock =
           """
-    # job   | seconds since the calls to pay and to mail fail | host
-    spring  | 180 | 0    | pay.example.com
-    traced  | 0   | 180  | mail.example.com
-    chronic | 180 | 2000 | pay.example.com
-    both    | 180 | 180  | ''
-    neither | 0   | 0    | ''
-    """)
+          # job   | seconds since the calls to pay and to mail fail | host
+          spring  | 180 | 0    | pay.example.com
+          traced  | 0   | 180  | mail.example.com
+          chronic | 180 | 2000 | pay.example.com
+          both    | 180 | 180  | ''
+          neither | 0   | 0    | ''
+          """)
   void cause_namesTheOnlyHostWhoseCallsBeganToFail(String job, int pay, int mail, String host)
       throws Exception {
     Cluster cluster = RuleFiles.load(service(job, "", CHANGE, FAULT));
@@ -209,18 +209,17 @@ class WhatChangedIT {
             ? "http_client_request_duration_seconds_count"
             : "http_client_requests_seconds_count";
     Map.of("pay.example.com", pay, "mail.example.com", mail)
-        .forEach(
-            (name, since) -> {
-              Map<String, String> calls =
-                  Map.of("job", job, isOtel ? "server_address" : "client_name", name);
-              write.add(metric, calls, OLDEST, 0, age -> 9e4 - age);
-              write.add(
-                  metric,
-                  with(calls, isOtel ? "error_type" : "status", "503"),
-                  OLDEST,
-                  0,
-                  age -> Math.max(0, since - age));
-            });
+        .forEach((name, since) -> {
+          Map<String, String> calls =
+              Map.of("job", job, isOtel ? "server_address" : "client_name", name);
+          write.add(metric, calls, OLDEST, 0, age -> 9e4 - age);
+          write.add(
+              metric,
+              with(calls, isOtel ? "error_type" : "status", "503"),
+              OLDEST,
+              0,
+              age -> Math.max(0, since - age));
+        });
     write.sendTo(prometheus.uri());
 
     ClusterStatus status = source.lookBack(cluster.evaluate(source));
@@ -242,12 +241,12 @@ class WhatChangedIT {
         Files.writeString(
             folder.resolve("pair.yaml"),
             """
-      panopticon: 1
-      cluster: shop
-      components:
-        market: { extends: classpath:http-service.yaml, stack: a, with: { http_job: market, http_instances: 1 } }
-        catalog: { extends: classpath:http-service.yaml, stack: a, with: { http_job: catalog, http_instances: 1 } }
-      """);
+            panopticon: 1
+            cluster: shop
+            components:
+              market: { extends: classpath:http-service.yaml, stack: a, with: { http_job: market, http_instances: 1 } }
+              catalog: { extends: classpath:http-service.yaml, stack: a, with: { http_job: catalog, http_instances: 1 } }
+            """);
 
     CommandRun replay =
         CommandRun.inFolder(

@@ -73,10 +73,9 @@ class LostDnsIT {
       scrape(prometheus, 0);
 
       Polling.await()
-          .untilAsserted(
-              () ->
-                  assertThat(get(alertmanager.uri().resolve("/api/v2/alerts")))
-                      .contains("\"component\":\"cart\"", "\"severity\":\"critical\""));
+          .untilAsserted(() ->
+              assertThat(get(alertmanager.uri().resolve("/api/v2/alerts")))
+                  .contains("\"component\":\"cart\"", "\"severity\":\"critical\""));
     }
   }
 

@@ -40,12 +40,11 @@ interface GlusterCommand {
   /** Reads on a thread of its own, because no interrupt ends the read of a pipe. */
   private static FutureTask<String> read(InputStream pipe) {
     FutureTask<String> text =
-        new FutureTask<>(
-            () -> {
-              try (pipe) {
-                return new String(pipe.readAllBytes(), StandardCharsets.UTF_8);
-              }
-            });
+        new FutureTask<>(() -> {
+          try (pipe) {
+            return new String(pipe.readAllBytes(), StandardCharsets.UTF_8);
+          }
+        });
     Thread thread = new Thread(text, "gluster output");
     thread.setDaemon(true);
     thread.start();

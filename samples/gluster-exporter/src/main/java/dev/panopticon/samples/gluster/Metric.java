@@ -53,9 +53,8 @@ enum Metric {
             reading.labels(), reading.value(), (first, next) -> first.isNaN() ? next : first);
       }
     }
-    series.forEach(
-        (labels, value) ->
-            gauge.dataPoint(GaugeDataPointSnapshot.builder().labels(labels).value(value).build()));
+    series.forEach((labels, value) ->
+        gauge.dataPoint(GaugeDataPointSnapshot.builder().labels(labels).value(value).build()));
     return gauge.build();
   }
 }

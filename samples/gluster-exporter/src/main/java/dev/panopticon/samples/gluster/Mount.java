@@ -72,9 +72,8 @@ record Mount(String volume, Path path) {
   private static String unescape(String field) {
     return OCTAL_ESCAPE
         .matcher(field)
-        .replaceAll(
-            escape ->
-                Matcher.quoteReplacement(Character.toString(Integer.parseInt(escape.group(1), 8))));
+        .replaceAll(escape ->
+            Matcher.quoteReplacement(Character.toString(Integer.parseInt(escape.group(1), 8))));
   }
 
   private static void write(Path file) throws IOException {

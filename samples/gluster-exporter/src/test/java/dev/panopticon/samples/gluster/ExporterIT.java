@@ -45,9 +45,8 @@ class ExporterIT {
               "gluster_up 0.0",
               "gluster_mount_successful{mountpoint=\"%s\",volume=\"data\"} 0.0".formatted(folder));
       Polling.await()
-          .until(
-              () ->
-                  Files.readString(log).contains("pool: gluster peer status: Cannot run program"));
+          .until(() ->
+              Files.readString(log).contains("pool: gluster peer status: Cannot run program"));
     } finally {
       process.destroyForcibly().waitFor();
     }

@@ -82,15 +82,14 @@ public final class LabFolder {
     healthy.forEach((name, text) -> merged.put(name, Optional.of(text)));
     for (String fault : faults) {
       Map<String, String> broken = scrapes(fault);
-      healthy.forEach(
-          (name, text) ->
-              merged.computeIfPresent(
-                  name,
-                  (same, before) -> {
-                    Optional<String> now = Optional.ofNullable(broken.get(name));
-                    return before.flatMap(
-                        earlier -> now.map(text2 -> ScrapeMerger.of(text, earlier, text2)));
-                  }));
+      healthy.forEach((name, text) ->
+          merged.computeIfPresent(
+              name,
+              (same, before) -> {
+                Optional<String> now = Optional.ofNullable(broken.get(name));
+                return before.flatMap(
+                    earlier -> now.map(text2 -> ScrapeMerger.of(text, earlier, text2)));
+              }));
     }
     Map<String, String> alive = new TreeMap<>();
     merged.forEach((name, text) -> text.ifPresent(scrape -> alive.put(name, scrape)));

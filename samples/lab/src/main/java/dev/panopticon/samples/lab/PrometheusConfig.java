@@ -23,18 +23,16 @@ public final class PrometheusConfig {
     }
     StringBuilder config = new StringBuilder();
     config.append("scrape_configs:\n");
-    jobs.forEach(
-        (job, exporters) -> {
-          config.append("  - job_name: ").append(job).append("\n    static_configs:\n");
-          exporters.forEach(
-              exporter ->
-                  config.append(
-                      """
-                            - targets: ['127.0.0.1:%d']
-                              labels: { instance: '%s', __metrics_path__: '/%s/%s.prom' }
-                      """
-                          .formatted(lab.port(), exporter.instance(), job, exporter.instance())));
-        });
+    jobs.forEach((job, exporters) -> {
+      config.append("  - job_name: ").append(job).append("\n    static_configs:\n");
+      exporters.forEach(exporter ->
+          config.append(
+              """
+                    - targets: ['127.0.0.1:%d']
+                      labels: { instance: '%s', __metrics_path__: '/%s/%s.prom' }
+              """
+                  .formatted(lab.port(), exporter.instance(), job, exporter.instance())));
+    });
     return config.toString();
   }
 

@@ -23,19 +23,17 @@ final class ScrapeMerger {
     Map<String, String> was = lines(healthy);
     Map<String, String> is = lines(broken);
     Map<String, String> merged = lines(earlier);
-    was.forEach(
-        (series, line) -> {
-          if (!is.containsKey(series)) {
-            merged.remove(series);
-          }
-        });
+    was.forEach((series, line) -> {
+      if (!is.containsKey(series)) {
+        merged.remove(series);
+      }
+    });
     List<String> added = new ArrayList<>();
-    is.forEach(
-        (series, line) -> {
-          if (!line.equals(was.get(series)) && merged.replace(series, line) == null) {
-            added.add(line);
-          }
-        });
+    is.forEach((series, line) -> {
+      if (!line.equals(was.get(series)) && merged.replace(series, line) == null) {
+        added.add(line);
+      }
+    });
     List<String> all = new ArrayList<>(merged.values());
     all.addAll(added);
     return String.join("\n", all) + "\n";

@@ -144,12 +144,11 @@ public final class ServerProcess implements AutoCloseable {
     var _ =
         process
             .onExit()
-            .thenRun(
-                () -> {
-                  if (!isClosed) {
-                    told.run();
-                  }
-                });
+            .thenRun(() -> {
+              if (!isClosed) {
+                told.run();
+              }
+            });
   }
 
   /** Kills the process without a chance to save anything. */

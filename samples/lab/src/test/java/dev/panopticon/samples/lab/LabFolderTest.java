@@ -52,16 +52,13 @@ class LabFolderTest {
       Map<String, String> expected = new TreeMap<>(healthy);
       expected.keySet().removeIf(name -> !one.containsKey(name) || !other.containsKey(name));
       Stream.of(one, other)
-          .forEach(
-              fault ->
-                  fault.forEach(
-                      (name, value) -> {
-                        boolean isChanged = !value.equals(healthy.get(name));
-                        if (isChanged
-                            && (expected.containsKey(name) || !healthy.containsKey(name))) {
-                          expected.put(name, value);
-                        }
-                      }));
+          .forEach(fault ->
+              fault.forEach((name, value) -> {
+                boolean isChanged = !value.equals(healthy.get(name));
+                if (isChanged && (expected.containsKey(name) || !healthy.containsKey(name))) {
+                  expected.put(name, value);
+                }
+              }));
       assertThat(series(Lab.folder().scrapes(List.of(first, second))))
           .as("%s and %s", first, second)
           .isEqualTo(expected);
@@ -88,13 +85,12 @@ class LabFolderTest {
   /** Values by exporter and series. */
   private static Map<String, String> series(Map<String, String> scrapes) {
     return scrapes.entrySet().stream()
-        .flatMap(
-            scrape ->
-                scrape
-                    .getValue()
-                    .lines()
-                    .filter(line -> !line.startsWith("#") && !line.isBlank())
-                    .map(line -> scrape.getKey() + " " + line))
+        .flatMap(scrape ->
+            scrape
+                .getValue()
+                .lines()
+                .filter(line -> !line.startsWith("#") && !line.isBlank())
+                .map(line -> scrape.getKey() + " " + line))
         .collect(
             Collectors.toMap(
                 line -> line.substring(0, line.lastIndexOf(' ')),

@@ -98,12 +98,9 @@ class LabTest {
       }
       component.checks().stream()
           .filter(check -> check.rating().isHealthy())
-          .forEach(
-              check ->
-                  assertThat(
-                          (text + ",")
-                              .matches("(?s).* " + id + "/" + check.check().id() + "[:,].*"))
-                      .isFalse());
+          .forEach(check ->
+              assertThat((text + ",").matches("(?s).* " + id + "/" + check.check().id() + "[:,].*"))
+                  .isFalse());
     }
     assertThat(text.lines().filter(line -> line.startsWith("root cause: ")).count())
         .isEqualTo(expected.rootCauses().size());

@@ -29,12 +29,11 @@ public final class Arguments {
     return Arrays.stream(arguments)
         .filter(argument -> isMisread(argument, charset))
         .findFirst()
-        .map(
-            argument ->
-                CommandException.usage(
-                    "the locale does not use UTF-8, so '%s' cannot be read"
-                        .formatted(argument.replace(REPLACEMENT, "?")),
-                    "Set it before the command: LC_ALL=C.UTF-8"));
+        .map(argument ->
+            CommandException.usage(
+                "the locale does not use UTF-8, so '%s' cannot be read"
+                    .formatted(argument.replace(REPLACEMENT, "?")),
+                "Set it before the command: LC_ALL=C.UTF-8"));
   }
 
   private static boolean isMisread(String argument, Charset charset) {

@@ -15,13 +15,11 @@ public final class DurationConverter implements ITypeConverter<Duration> {
   @Override
   public Duration convert(String text) {
     return Durations.parse(text)
-        .filter(
-            duration ->
-                duration.compareTo(MIN_DURATION) >= 0 && duration.compareTo(MAX_DURATION) <= 0)
-        .orElseThrow(
-            () ->
-                new TypeConversionException(
-                    "must be a duration from 1ms to 24h, such as 500ms, 10s or 2m, was '%s'"
-                        .formatted(text)));
+        .filter(duration ->
+            duration.compareTo(MIN_DURATION) >= 0 && duration.compareTo(MAX_DURATION) <= 0)
+        .orElseThrow(() ->
+            new TypeConversionException(
+                "must be a duration from 1ms to 24h, such as 500ms, 10s or 2m, was '%s'"
+                    .formatted(text)));
   }
 }

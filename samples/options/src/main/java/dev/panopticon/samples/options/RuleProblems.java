@@ -21,11 +21,10 @@ public final class RuleProblems {
 
   /** Passes the lines that the library logs about rule files to a consumer instead. */
   public static void redirectLog(Consumer<String> lines) {
-    OF_LIBRARY.setFilter(
-        entry -> {
-          lines.accept(entry.getMessage());
-          return false;
-        });
+    OF_LIBRARY.setFilter(entry -> {
+      lines.accept(entry.getMessage());
+      return false;
+    });
   }
 
   /** Returns the error to throw: a usage error if only {@code --set} is wrong. */

@@ -14,13 +14,11 @@ class ArgumentsTest {
   @CsvSource({"US-ASCII, site=Z??rich", "ISO-8859-1, site=ZÃ¼rich"})
   void problem_localeWithoutUtf8_refusesUmlauts(Charset locale, String shown) {
     assertThat(Arguments.problem(locale, "status", decoded("site=Zürich", locale)))
-        .hasValueSatisfying(
-            problem -> {
-              assertThat(problem)
-                  .hasMessage("the locale does not use UTF-8, so '%s' cannot be read", shown);
-              assertThat(problem.advice())
-                  .containsExactly("Set it before the command: LC_ALL=C.UTF-8");
-            });
+        .hasValueSatisfying(problem -> {
+          assertThat(problem)
+              .hasMessage("the locale does not use UTF-8, so '%s' cannot be read", shown);
+          assertThat(problem.advice()).containsExactly("Set it before the command: LC_ALL=C.UTF-8");
+        });
     assertThat(Arguments.problem(locale, "status", "site=Bern")).isEmpty();
   }
 

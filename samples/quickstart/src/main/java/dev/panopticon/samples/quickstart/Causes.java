@@ -15,12 +15,11 @@ public final class Causes {
     Logger log = Logger.getLogger("causes");
     try (PrometheusSource source = PrometheusSource.at(args[1]);
         Watch watch = Panopticon.of(RuleFiles.load(Path.of(args[0])), source).start()) {
-      watch.onCause(
-          event -> {
-            Cause cause = event.cause();
-            log.info(event.kind() + ": " + cause.sentence());
-            log.info(cause.change() + " " + cause.firstStep());
-          });
+      watch.onCause(event -> {
+        Cause cause = event.cause();
+        log.info(event.kind() + ": " + cause.sentence());
+        log.info(cause.change() + " " + cause.firstStep());
+      });
       Thread.sleep(Long.MAX_VALUE);
     }
   }

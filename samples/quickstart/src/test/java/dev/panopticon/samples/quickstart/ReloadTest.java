@@ -56,10 +56,10 @@ class ReloadTest {
 
   private static String component(String id, String healthy, String more) {
     return """
-          %1$s:
-            checks:
-              c: { title: It works, query: %1$s, by: [], healthy: %2$s, runbook: https://x.example.org%3$s }
-        """
+      %1$s:
+        checks:
+          c: { title: It works, query: %1$s, by: [], healthy: %2$s, runbook: https://x.example.org%3$s }
+    """
         .formatted(id, healthy, more);
   }
 

@@ -42,18 +42,16 @@ class TenantsTest {
     Set<Thread> before = Thread.getAllStackTraces().keySet();
     Thread program =
         new Thread(
-            new FutureTask<>(
-                () -> {
-                  Tenants.main(rules, url, url, "well", "broken-1", "broken-2");
-                  return "ended";
-                }));
+            new FutureTask<>(() -> {
+              Tenants.main(rules, url, url, "well", "broken-1", "broken-2");
+              return "ended";
+            }));
     program.start();
     try {
       Polling.await()
-          .untilAsserted(
-              () ->
-                  assertThat(String.join("", posted))
-                      .contains("\"cluster\":\"broken-1\"", "\"tenant\":\"broken-2\""));
+          .untilAsserted(() ->
+              assertThat(String.join("", posted))
+                  .contains("\"cluster\":\"broken-1\"", "\"tenant\":\"broken-2\""));
     } finally {
       program.interrupt();
       program.join();
@@ -62,11 +60,10 @@ class TenantsTest {
 
     assertThat(posted).noneMatch(alerts -> alerts.contains("well"));
     Polling.await()
-        .untilAsserted(
-            () ->
-                assertThat(Thread.getAllStackTraces().keySet())
-                    .filteredOn(thread -> thread.getName().matches("(panopticon|HttpClient)-.*"))
-                    .isSubsetOf(before));
+        .untilAsserted(() ->
+            assertThat(Thread.getAllStackTraces().keySet())
+                .filteredOn(thread -> thread.getName().matches("(panopticon|HttpClient)-.*"))
+                .isSubsetOf(before));
   }
 
   private static void answerQuery(HttpExchange exchange) throws IOException {
@@ -76,7 +73,8 @@ class TenantsTest {
         exchange,
         """
         {"status":"success","data":{"resultType":"vector","result":
-          [{"metric":{"instance":"db1"},"value":[%s,"%d"]}]}}"""
+          [{"metric":{"instance":"db1"},"value":[%s,"%d"]}]}}\
+        """
             .formatted(time, up));
   }
 

@@ -35,12 +35,11 @@ class WatchSnippetsTest {
 
       assertThat(isDown).isTrue();
 
-      watch.onTransition(
-          transition -> {
-            if (transition.became("consul", Rating.CRITICAL)) {
-              paused.set(true);
-            }
-          });
+      watch.onTransition(transition -> {
+        if (transition.became("consul", Rating.CRITICAL)) {
+          paused.set(true);
+        }
+      });
     }
     assertThat(paused).isTrue();
   }

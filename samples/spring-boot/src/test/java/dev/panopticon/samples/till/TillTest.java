@@ -79,13 +79,12 @@ class TillTest {
     PanopticonCustomizer listener = watch -> watch.onIncident(events::add);
     till =
         new SpringApplicationBuilder(Till.class)
-            .initializers(
-                context -> {
-                  context.getBeanFactory().addBeanPostProcessor(stepped);
-                  context.getBeanFactory().registerSingleton("meterClock", clock);
-                  context.getBeanFactory().registerSingleton("locked", locked);
-                  context.getBeanFactory().registerSingleton("listener", listener);
-                })
+            .initializers(context -> {
+              context.getBeanFactory().addBeanPostProcessor(stepped);
+              context.getBeanFactory().registerSingleton("meterClock", clock);
+              context.getBeanFactory().registerSingleton("locked", locked);
+              context.getBeanFactory().registerSingleton("listener", listener);
+            })
             .run(
                 "--server.port=0",
                 "--server.address=127.0.0.1",
@@ -196,12 +195,11 @@ class TillTest {
   private void awaitInProgress(int count) {
     MeterRegistry registry = till.getBean(MeterRegistry.class);
     await()
-        .until(
-            () ->
-                registry.find("http.server.requests.active").longTaskTimers().stream()
-                        .mapToInt(LongTaskTimer::activeTasks)
-                        .sum()
-                    == count);
+        .until(() ->
+            registry.find("http.server.requests.active").longTaskTimers().stream()
+                    .mapToInt(LongTaskTimer::activeTasks)
+                    .sum()
+                == count);
   }
 
   private void assertUp(String stage) {
@@ -218,12 +216,11 @@ class TillTest {
   /** The listener gets its events in order, so one that is unwanted shows in a later stage. */
   private void assertEvents(String... kinds) {
     await()
-        .untilAsserted(
-            () ->
-                assertThat(events.stream().map(event -> event.kind().name()))
-                    .as("%s", events)
-                    .filteredOn(kind -> !kind.equals("CHANGED"))
-                    .containsExactly(kinds));
+        .untilAsserted(() ->
+            assertThat(events.stream().map(event -> event.kind().name()))
+                .as("%s", events)
+                .filteredOn(kind -> !kind.equals("CHANGED"))
+                .containsExactly(kinds));
   }
 
   private static ConditionFactory await() {

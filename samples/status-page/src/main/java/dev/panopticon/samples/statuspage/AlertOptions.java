@@ -56,10 +56,9 @@ final class AlertOptions {
       return Optional.empty();
     }
     Alertmanager all = hasHeartbeat ? connect().withHeartbeat() : connect();
-    return Optional.of(
-        id ->
-            page.map(root -> all.withGeneratorUrl(URI.create(root + "/?cluster=" + id + ALERT)))
-                .orElse(all));
+    return Optional.of(id ->
+        page.map(root -> all.withGeneratorUrl(URI.create(root + "/?cluster=" + id + ALERT)))
+            .orElse(all));
   }
 
   private Alertmanager connect() {

@@ -120,17 +120,16 @@ final class AlertRelay {
     Map<Long, Silence> wanted = new LinkedHashMap<>();
     acknowledgements
         .faults()
-        .forEach(
-            (one, faults) -> {
-              if (isUnseen(one, lastRoundAt)) {
-                outdated.add(one.id());
-              }
-              boolean isOutdated =
-                  outdated.contains(one.id()) && one.at().plus(MAX_UNSEEN).isBefore(now);
-              if (one.until().isPresent() && !one.isExpired(now) && !isOutdated) {
-                wanted.put(one.id(), silence(one, faults));
-              }
-            });
+        .forEach((one, faults) -> {
+          if (isUnseen(one, lastRoundAt)) {
+            outdated.add(one.id());
+          }
+          boolean isOutdated =
+              outdated.contains(one.id()) && one.at().plus(MAX_UNSEEN).isBefore(now);
+          if (one.until().isPresent() && !one.isExpired(now) && !isOutdated) {
+            wanted.put(one.id(), silence(one, faults));
+          }
+        });
     return wanted;
   }
 

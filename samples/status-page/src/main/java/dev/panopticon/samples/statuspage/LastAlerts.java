@@ -34,12 +34,11 @@ final class LastAlerts {
 
   void closeDelivered(Instant now) {
     Map.copyOf(byCluster)
-        .forEach(
-            (cluster, entry) -> {
-              if (entry.isDone(now)) {
-                close(cluster);
-              }
-            });
+        .forEach((cluster, entry) -> {
+          if (entry.isDone(now)) {
+            close(cluster);
+          }
+        });
   }
 
   /** Must be called before a cluster returns, or its new alerts would be ended too. */

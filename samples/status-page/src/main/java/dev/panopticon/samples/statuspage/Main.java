@@ -128,9 +128,9 @@ public final class Main implements Callable<Integer> {
   }
 
   /**
-   * An outage of DNS must not keep the page from reporting it. Java reads this property
-   * at the first lookup, unless {@code networkaddress.cache.stale.ttl} is set. The time counts from
-   * the last lookup, and a connection can stay open for months.
+   * An outage of DNS must not keep the page from reporting it. Java reads this property at the
+   * first lookup, unless {@code networkaddress.cache.stale.ttl} is set. The time counts from the
+   * last lookup, and a connection can stay open for months.
    */
   private static void keepAddressesWithoutDns() {
     System.getProperties()

@@ -128,10 +128,9 @@ final class PastReader {
       hasSamples |=
           answer instanceof Answer.Samples all
               && all.samples().stream()
-                  .anyMatch(
-                      sample ->
-                          !sample.labels().metric().isEmpty()
-                              || !sample.labels().value("instance").isEmpty());
+                  .anyMatch(sample ->
+                      !sample.labels().metric().isEmpty()
+                          || !sample.labels().value("instance").isEmpty());
     }
     return hasSamples;
   }

@@ -89,15 +89,14 @@ final class RunningAlerts implements Consumer<Round>, AutoCloseable {
   /** If the rounds have stopped, the silences run out, as those of a dead page do. */
   private void renewLater(Duration validity) {
     CompletableFuture.delayedExecutor(RENEW_EVERY.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
-        .execute(
-            () -> {
-              if (!worker.isShutdown()) {
-                if (clock.instant().isBefore(lastRoundAt.plus(validity))) {
-                  updateSilences();
-                }
-                renewLater(validity);
-              }
-            });
+        .execute(() -> {
+          if (!worker.isShutdown()) {
+            if (clock.instant().isBefore(lastRoundAt.plus(validity))) {
+              updateSilences();
+            }
+            renewLater(validity);
+          }
+        });
   }
 
   @Override
@@ -110,16 +109,15 @@ final class RunningAlerts implements Consumer<Round>, AutoCloseable {
 
   /** Creates and expires silences to match the acknowledgements, without waiting. */
   void updateSilences() {
-    worker.execute(
-        () -> {
-          try {
-            if (relay.updateSilences()) {
-              changed.run();
-            }
-          } catch (InterruptedException closed) {
-            Thread.currentThread().interrupt();
-          }
-        });
+    worker.execute(() -> {
+      try {
+        if (relay.updateSilences()) {
+          changed.run();
+        }
+      } catch (InterruptedException closed) {
+        Thread.currentThread().interrupt();
+      }
+    });
   }
 
   /** Returns the state of the delivery and of the silences. */

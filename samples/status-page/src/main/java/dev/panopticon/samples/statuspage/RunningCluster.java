@@ -73,14 +73,13 @@ final class RunningCluster implements AutoCloseable {
         shared
             .settings()
             .alertmanager()
-            .map(
-                forCluster ->
-                    new RunningAlerts(
-                        forCluster.apply(id),
-                        plan,
-                        shared.settings().data(),
-                        archive.acknowledgements(),
-                        this::publish));
+            .map(forCluster ->
+                new RunningAlerts(
+                    forCluster.apply(id),
+                    plan,
+                    shared.settings().data(),
+                    archive.acknowledgements(),
+                    this::publish));
     List<Consumer<Round>> listeners =
         List.of(this::alert, this::save, round -> publish(), shared.metrics());
     LiveCluster live =

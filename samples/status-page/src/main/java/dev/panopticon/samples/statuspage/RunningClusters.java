@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -61,23 +60,20 @@ final class RunningClusters implements AutoCloseable {
   void start() {
     shared
         .watches()
-        .addTogether(
-            () ->
-                fleets.forEach(
-                    (file, fleet) ->
-                        update(
-                            file,
-                            fleet,
-                            failed -> {
-                              throw failed;
-                            })));
-    fleets.forEach(
-        (file, fleet) -> {
-          long nanos = file.interval().toNanos();
-          var _ =
-              timer.scheduleWithFixedDelay(
-                  () -> follow(file, fleet), nanos, nanos, TimeUnit.NANOSECONDS);
-        });
+        .addTogether(() ->
+            fleets.forEach((file, fleet) ->
+                update(
+                    file,
+                    fleet,
+                    failed -> {
+                      throw failed;
+                    })));
+    fleets.forEach((file, fleet) -> {
+      long nanos = file.interval().toNanos();
+      var _ =
+          timer.scheduleWithFixedDelay(
+              () -> follow(file, fleet), nanos, nanos, TimeUnit.NANOSECONDS);
+    });
   }
 
   private void follow(LiveCluster.Plan file, Fleet fleet) {

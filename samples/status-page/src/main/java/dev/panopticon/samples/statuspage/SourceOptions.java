@@ -78,11 +78,10 @@ final class SourceOptions {
       Optional<SharedVerdicts> shared =
           store.map(feed -> new SharedVerdicts(feed, List.copyOf(rules.values()), interval));
       List<LiveCluster.Plan> plans = new ArrayList<>();
-      rules.forEach(
-          (file, watch) ->
-              plans.add(
-                  new LiveCluster.Plan(
-                      file, watch, feed(watch.cluster().id()), interval, clock, shared)));
+      rules.forEach((file, watch) ->
+          plans.add(
+              new LiveCluster.Plan(
+                  file, watch, feed(watch.cluster().id()), interval, clock, shared)));
       return plans;
     }
 
@@ -90,11 +89,10 @@ final class SourceOptions {
       return Optional.ofNullable(own.get(id))
           .or(() -> common)
           .or(() -> store)
-          .orElseThrow(
-              () ->
-                  CommandException.usage(
-                      "the cluster '%s' has no source of samples".formatted(id),
-                      "Add %s %s=URL, or --prometheus URL for all others.".formatted(SOURCE, id)));
+          .orElseThrow(() ->
+              CommandException.usage(
+                  "the cluster '%s' has no source of samples".formatted(id),
+                  "Add %s %s=URL, or --prometheus URL for all others.".formatted(SOURCE, id)));
     }
   }
 

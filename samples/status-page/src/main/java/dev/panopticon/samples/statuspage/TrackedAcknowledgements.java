@@ -47,20 +47,16 @@ record TrackedAcknowledgements(AcknowledgementRepository stored) {
         .filter(one -> incident.alerts().stream().anyMatch(alert -> covers(one.getValue(), alert)))
         .reduce((older, newer) -> newer)
         .flatMap(one -> coverage(one.getKey(), one.getValue()))
-        .or(
-            () ->
-                incident
-                    .coverage()
-                    .map(old -> hasRecovered(incident, old, now) ? old : ended(old)));
+        .or(() ->
+            incident.coverage().map(old -> hasRecovered(incident, old, now) ? old : ended(old)));
   }
 
   /** The page drops an acknowledgement at the repair, but a tracker needs it to name a relapse. */
   private static boolean hasRecovered(Incident incident, Coverage old, Instant now) {
     return incident.failures().stream()
-        .noneMatch(
-            one ->
-                (one.lasts() && !Incidents.hasPaused(one))
-                    || Recurrence.isExpected(one, old.person().since(), now));
+        .noneMatch(one ->
+            (one.lasts() && !Incidents.hasPaused(one))
+                || Recurrence.isExpected(one, old.person().since(), now));
   }
 
   private static boolean covers(AcknowledgedFaults faults, Incident.Alert alert) {

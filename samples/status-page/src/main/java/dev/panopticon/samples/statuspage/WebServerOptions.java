@@ -145,13 +145,12 @@ final class WebServerOptions {
     WebServerConfig door = proxy.apply(direct, externalUrl().map(URI::getPath).orElse(""));
     door.danger()
         .filter(why -> passwordFile == null)
-        .ifPresent(
-            why -> {
-              throw CommandException.usage(
-                  "--host %s: %s".formatted(host, why),
-                  "Add --tls-certificate and --tls-key, and --users FILE or --client-ca FILE;",
-                  "or let a proxy handle TLS and logins, and name its address with --proxy.");
-            });
+        .ifPresent(why -> {
+          throw CommandException.usage(
+              "--host %s: %s".formatted(host, why),
+              "Add --tls-certificate and --tls-key, and --users FILE or --client-ca FILE;",
+              "or let a proxy handle TLS and logins, and name its address with --proxy.");
+        });
     return door;
   }
 

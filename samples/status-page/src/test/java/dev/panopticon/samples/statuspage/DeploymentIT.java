@@ -222,9 +222,8 @@ class DeploymentIT {
     assertThat(RunningPage.get(page.resolve("/status/")).code()).isEqualTo(403);
     mount(rules, "second", cluster + "components: { added: { jobs: added } }\n");
     Polling.await()
-        .untilAsserted(
-            () ->
-                assertThat(RunningPage.get(page.resolve("/metrics")).text()).contains("\"added\""));
+        .untilAsserted(() ->
+            assertThat(RunningPage.get(page.resolve("/metrics")).text()).contains("\"added\""));
   }
 
   @Test

@@ -80,13 +80,12 @@ public final class DraftedShop implements AutoCloseable {
     add("up", target, at -> 1);
     add("web_build_info", target + " version=1.41.0", at -> at < RELEASE ? 1 : STALENESS_MARKER);
     add("web_build_info", target + " version=1.42.0", at -> at < RELEASE ? STALENESS_MARKER : 1);
-    ROUTES.forEach(
-        (route, rate) -> {
-          String name = "http_server_request_duration_seconds_count";
-          String labels = target + " http_route=" + route + " http_response_status_code=";
-          add(name, labels + 200, at -> Math.floor(rate * (at + BEFORE - failedSeconds(at))));
-          add(name, labels + 500, at -> Math.floor(rate * failedSeconds(at)));
-        });
+    ROUTES.forEach((route, rate) -> {
+      String name = "http_server_request_duration_seconds_count";
+      String labels = target + " http_route=" + route + " http_response_status_code=";
+      add(name, labels + 200, at -> Math.floor(rate * (at + BEFORE - failedSeconds(at))));
+      add(name, labels + 500, at -> Math.floor(rate * failedSeconds(at)));
+    });
   }
 
   private double failedSeconds(int at) {
@@ -117,9 +116,8 @@ public final class DraftedShop implements AutoCloseable {
             1,
             "loading_dump_file",
             0)
-        .forEach(
-            (name, value) ->
-                add("redis_" + name, target, at -> isDown(at) ? STALENESS_MARKER : value));
+        .forEach((name, value) ->
+            add("redis_" + name, target, at -> isDown(at) ? STALENESS_MARKER : value));
   }
 
   private boolean isDown(int at) {

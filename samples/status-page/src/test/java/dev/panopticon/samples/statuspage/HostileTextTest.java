@@ -57,13 +57,12 @@ class HostileTextTest {
                 new LiveCluster.Plan(
                     RunningPage.RULES,
                     watched,
-                    SampleFeed.ofFiles(
-                        queries ->
-                            new Snapshot(
-                                clock.instant(),
-                                RecordedSamples.of(SampleText.parse(sample), clock.instant())
-                                    .fetch(queries)
-                                    .answers())),
+                    SampleFeed.ofFiles(queries ->
+                        new Snapshot(
+                            clock.instant(),
+                            RecordedSamples.of(SampleText.parse(sample), clock.instant())
+                                .fetch(queries)
+                                .answers())),
                     Duration.ofMillis(100),
                     clock),
                 folder,

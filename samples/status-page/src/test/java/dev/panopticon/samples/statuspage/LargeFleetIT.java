@@ -58,14 +58,11 @@ class LargeFleetIT {
         ServerProcess.start(
             command, port, "/-/ready", folder.resolve("log"), Duration.ofMinutes(5))) {
       Polling.await()
-          .untilAsserted(
-              () -> {
-                List<String> ratings = clusterRatings(page);
-                assertThat(ratings)
-                    .filteredOn(one -> one.contains("healthy"))
-                    .hasSize(CLUSTERS - 1);
-                assertThat(ratings).filteredOn(one -> one.contains("critical")).hasSize(1);
-              });
+          .untilAsserted(() -> {
+            List<String> ratings = clusterRatings(page);
+            assertThat(ratings).filteredOn(one -> one.contains("healthy")).hasSize(CLUSTERS - 1);
+            assertThat(ratings).filteredOn(one -> one.contains("critical")).hasSize(1);
+          });
     }
   }
 

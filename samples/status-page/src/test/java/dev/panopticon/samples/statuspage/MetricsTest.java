@@ -89,13 +89,12 @@ class MetricsTest {
     try (RunningPage page = RunningPage.start(data, "leader-lost")) {
       page.awaitRating("critical");
       Polling.await()
-          .until(
-              () ->
-                  page.get("/metrics")
-                      .text()
-                      .contains(
-                          "panopticon_transitions_total{check=\"\",component=\"cluster\","
-                              + "rating=\"critical\"} 1.0"));
+          .until(() ->
+              page.get("/metrics")
+                  .text()
+                  .contains(
+                      "panopticon_transitions_total{check=\"\",component=\"cluster\","
+                          + "rating=\"critical\"} 1.0"));
       RunningPage.Reply reply = page.get("/metrics");
 
       assertThat(reply.headers().get("content-type").get(0)).startsWith("text/plain");

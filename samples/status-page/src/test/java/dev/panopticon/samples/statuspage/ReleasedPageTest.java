@@ -61,12 +61,11 @@ class ReleasedPageTest {
       List<String> changes = acknowledgeAndMaintain(page);
 
       Polling.await()
-          .untilAsserted(
-              () -> {
-                List<String> items = readAll(page);
-                items.addAll(changes);
-                Released.assertNothingMissing("http.txt", items);
-              });
+          .untilAsserted(() -> {
+            List<String> items = readAll(page);
+            items.addAll(changes);
+            Released.assertNothingMissing("http.txt", items);
+          });
     }
   }
 
@@ -216,10 +215,9 @@ class ReleasedPageTest {
     assertThat(stored).isNotEmpty();
     for (JsonNode one : stored) {
       assertThat(entries)
-          .anyMatch(
-              entry ->
-                  one.properties().stream()
-                      .allMatch(field -> field.getValue().equals(entry.get(field.getKey()))));
+          .anyMatch(entry ->
+              one.properties().stream()
+                  .allMatch(field -> field.getValue().equals(entry.get(field.getKey()))));
     }
   }
 }

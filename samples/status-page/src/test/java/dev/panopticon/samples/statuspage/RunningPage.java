@@ -188,11 +188,10 @@ public final class RunningPage implements AutoCloseable {
           }
         };
     Thread thread =
-        new Thread(
-            () -> {
-              ended.complete(Main.run(out, System.err, args));
-              started.complete("it did not start");
-            });
+        new Thread(() -> {
+          ended.complete(Main.run(out, System.err, args));
+          started.complete("it did not start");
+        });
     thread.start();
     assertThat(started.join()).startsWith("http");
     return new RunningPage(

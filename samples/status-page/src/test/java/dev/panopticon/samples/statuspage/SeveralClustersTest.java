@@ -37,9 +37,9 @@ class SeveralClustersTest {
         Files.writeString(
             folder.resolve("mail.prom"),
             """
-        up{job="smtp",instance="m1:25",rack="A"} 1
-        up{job="smtp",instance="m2:25",zone="west"} 1
-        """);
+            up{job="smtp",instance="m1:25",rack="A"} 1
+            up{job="smtp",instance="m2:25",zone="west"} 1
+            """);
     page =
         RunningPage.command(
             folder,
@@ -114,17 +114,13 @@ class SeveralClustersTest {
   @Test
   void badgeAndFrame_areForOtherSites() throws Exception {
     Polling.await()
-        .until(
-            () ->
-                page.get("/badge.svg")
-                    .text()
-                    .contains("<title>Mail &lt;&amp;&gt;: healthy</title>"));
+        .until(() ->
+            page.get("/badge.svg").text().contains("<title>Mail &lt;&amp;&gt;: healthy</title>"));
     Polling.await()
-        .until(
-            () ->
-                page.get("/badge.svg?cluster=docker-swarm&component=host")
-                    .text()
-                    .contains("<title>Hosts: warning</title>"));
+        .until(() ->
+            page.get("/badge.svg?cluster=docker-swarm&component=host")
+                .text()
+                .contains("<title>Hosts: warning</title>"));
 
     assertThat(page.get("/badge.svg").headers())
         .containsEntry("cross-origin-resource-policy", List.of("cross-origin"));

@@ -125,13 +125,12 @@ public final class SimulatedPage {
   /** Acknowledges a component that is shown as unhealthy, and returns those that this covers. */
   public List<String> acknowledge(String component, Instant until) {
     Optional<Round> shown =
-        lastRound.filter(
-            round ->
-                round
-                    .status()
-                    .component(component)
-                    .filter(one -> !one.rating().isHealthy())
-                    .isPresent());
+        lastRound.filter(round ->
+            round
+                .status()
+                .component(component)
+                .filter(one -> !one.rating().isHealthy())
+                .isPresent());
     if (shown.isEmpty()) {
       return List.of();
     }
@@ -152,13 +151,11 @@ public final class SimulatedPage {
   }
 
   public boolean takeBackAcknowledgements() {
-    return succeeds(
-        () ->
-            archive
-                .acknowledgements()
-                .all()
-                .forEach(
-                    one -> archive.acknowledgements().end(one.id(), clock.instant(), OPERATOR)));
+    return succeeds(() ->
+        archive
+            .acknowledgements()
+            .all()
+            .forEach(one -> archive.acknowledgements().end(one.id(), clock.instant(), OPERATOR)));
   }
 
   public boolean maintain(String name, boolean isNode, Instant until) {
@@ -174,12 +171,11 @@ public final class SimulatedPage {
   }
 
   public boolean endMaintenance() {
-    return succeeds(
-        () ->
-            archive
-                .maintenance()
-                .all()
-                .forEach(one -> archive.maintenance().end(one.id(), clock.instant(), OPERATOR)));
+    return succeeds(() ->
+        archive
+            .maintenance()
+            .all()
+            .forEach(one -> archive.maintenance().end(one.id(), clock.instant(), OPERATOR)));
   }
 
   private boolean succeeds(Runnable write) {

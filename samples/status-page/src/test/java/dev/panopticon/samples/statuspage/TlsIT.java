@@ -166,11 +166,10 @@ class TlsIT {
   void plainHttp_isNotServedBeside() throws Exception {
     try (RunningPage page =
         RunningPage.start(folder, "healthy", door(Optional.empty(), Optional.of(users())))) {
-      assertThatThrownBy(
-              () ->
-                  code(
-                      HttpClient.newHttpClient(),
-                      URI.create("http://127.0.0.1:" + page.address().getPort() + "/")))
+      assertThatThrownBy(() ->
+              code(
+                  HttpClient.newHttpClient(),
+                  URI.create("http://127.0.0.1:" + page.address().getPort() + "/")))
           .isInstanceOf(IOException.class);
     }
   }

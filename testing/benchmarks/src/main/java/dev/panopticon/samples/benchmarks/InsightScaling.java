@@ -41,12 +41,10 @@ public final class InsightScaling {
     List<Measurement> wanted =
         all().stream()
             .filter(measured -> args.length == 0 || measured.name().contains(args[0]))
-            .map(
-                measured ->
-                    args.length < 2
-                        ? measured
-                        : new Measurement(
-                            measured.name(), Integer.parseInt(args[1]), measured.work()))
+            .map(measured ->
+                args.length < 2
+                    ? measured
+                    : new Measurement(measured.name(), Integer.parseInt(args[1]), measured.work()))
             .toList();
     run(wanted, System.out);
   }

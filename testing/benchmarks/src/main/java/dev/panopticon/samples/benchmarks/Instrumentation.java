@@ -33,12 +33,12 @@ record Instrumentation(
   /** Returns five alerts for a whole site: errors, latency, lost targets, restarts, full disks. */
   List<String> alerts() {
     return """
-        sum by (job) (rate(%1$s_count{%2$s=~"5.."}[5m])) / sum by (job) (rate(%1$s_count[5m])) > 0.05
-        sum by (job) (rate(%1$s_sum[5m])) / sum by (job) (rate(%1$s_count[5m])) > 1
-        up == 0
-        changes(process_start_time_seconds[15m]) > 3
-        node_filesystem_avail_bytes / node_filesystem_size_bytes < 0.1
-        """
+    sum by (job) (rate(%1$s_count{%2$s=~"5.."}[5m])) / sum by (job) (rate(%1$s_count[5m])) > 0.05
+    sum by (job) (rate(%1$s_sum[5m])) / sum by (job) (rate(%1$s_count[5m])) > 1
+    up == 0
+    changes(process_start_time_seconds[15m]) > 3
+    node_filesystem_avail_bytes / node_filesystem_size_bytes < 0.1
+    """
         .formatted(served, status)
         .lines()
         .toList();

@@ -169,10 +169,8 @@ final class MergedQueryCost {
     try (InputStream in = server.uri().resolve("/metrics").toURL().openStream()) {
       return new String(in.readAllBytes(), UTF_8)
           .lines()
-          .filter(
-              line ->
-                  line.startsWith("prometheus_http_requests_total")
-                      && line.contains("/api/v1/query"))
+          .filter(line ->
+              line.startsWith("prometheus_http_requests_total") && line.contains("/api/v1/query"))
           .mapToLong(line -> Long.parseLong(line.substring(line.lastIndexOf(' ') + 1)))
           .sum();
     }

@@ -58,16 +58,14 @@ record NodeLossCost(int nodes, double evaluation, double loss, double tolerance)
   static void readVotes(ClusterStatus status) {
     status
         .components()
-        .forEach(
-            component ->
-                component
-                    .checks()
-                    .forEach(
-                        check -> {
-                          if (check.voters().isEmpty()) {
-                            throw new IllegalStateException("each check must have votes");
-                          }
-                        }));
+        .forEach(component ->
+            component
+                .checks()
+                .forEach(check -> {
+                  if (check.voters().isEmpty()) {
+                    throw new IllegalStateException("each check must have votes");
+                  }
+                }));
   }
 
   private static double millis(Runnable work) {

@@ -53,14 +53,13 @@ final class PromtoolTests {
       source
           .fetch(asked)
           .answers()
-          .forEach(
-              (query, answer) -> {
-                // A rate over fewer than two samples is unknown in a rule test, and empty in
-                // promtool.
-                if (answer.gap() != Answer.Gap.REFILLING) {
-                  expected.add(expectation(query, answer, source));
-                }
-              });
+          .forEach((query, answer) -> {
+            // A rate over fewer than two samples is unknown in a rule test, and empty in
+            // promtool.
+            if (answer.gap() != Answer.Gap.REFILLING) {
+              expected.add(expectation(query, answer, source));
+            }
+          });
       queries += expected.size();
       groups.add(
           Map.of(
@@ -70,9 +69,8 @@ final class PromtoolTests {
               series.interval().toMillis() + "ms",
               "input_series",
               series.labels().stream()
-                  .map(
-                      one ->
-                          Map.of("series", one.toString(), "values", notation(series.points(one))))
+                  .map(one ->
+                      Map.of("series", one.toString(), "values", notation(series.points(one))))
                   .toList(),
               "promql_expr_test",
               expected));

@@ -168,12 +168,11 @@ public final class ReplayCost {
   }
 
   private Load poll(CheckoutJvm build) throws IOException, InterruptedException {
-    return measure(
-        () -> {
-          Duration before = build.processorTime();
-          var _ = build.step();
-          return (double) build.processorTime().minus(before).toMillis();
-        });
+    return measure(() -> {
+      Duration before = build.processorTime();
+      var _ = build.step();
+      return (double) build.processorTime().minus(before).toMillis();
+    });
   }
 
   private void compareReplays(Results results, Path earlier)
@@ -216,23 +215,22 @@ public final class ReplayCost {
 
   private Load replay(Path jar, String options, Instant from, Instant to)
       throws IOException, InterruptedException {
-    return measure(
-        () -> {
-          String[] seconds =
-              ExportCost.output(
-                      "bash",
-                      "-c",
-                      TIMED_REPLAY,
-                      folder,
-                      ColdStart.JAVA,
-                      options,
-                      jar.toAbsolutePath(),
-                      server.uri(),
-                      from,
-                      to)
-                  .split(" ", -1);
-          return 1_000 * (Double.parseDouble(seconds[0]) + Double.parseDouble(seconds[1]));
-        });
+    return measure(() -> {
+      String[] seconds =
+          ExportCost.output(
+                  "bash",
+                  "-c",
+                  TIMED_REPLAY,
+                  folder,
+                  ColdStart.JAVA,
+                  options,
+                  jar.toAbsolutePath(),
+                  server.uri(),
+                  from,
+                  to)
+              .split(" ", -1);
+      return 1_000 * (Double.parseDouble(seconds[0]) + Double.parseDouble(seconds[1]));
+    });
   }
 
   private Load measure(Work work) throws IOException, InterruptedException {

@@ -40,25 +40,25 @@ public final class ScrapeMemoryCost {
   static final String SERVICE =
       HEAD
           + """
-                extends: classpath:service.yaml
-                with:
-                  service_job: shop
-                  service_requests: http_server_requests_seconds_count
-                  service_failed: status=~"5.."
-                  service_route: uri
-            """;
+              extends: classpath:service.yaml
+              with:
+                service_job: shop
+                service_requests: http_server_requests_seconds_count
+                service_failed: status=~"5.."
+                service_route: uri
+          """;
 
   private static final String SHARE =
       HEAD
           + """
-                checks:
-                  errors:
-                    query: >-
-                      sum by (instance) (rate(http_server_requests_seconds_count{status=~"5.."}[%1$s]))
-                      / sum by (instance) (rate(http_server_requests_seconds_count[%1$s]))
-                    voters: 1
-                    healthy: value < 0.05
-            """;
+              checks:
+                errors:
+                  query: >-
+                    sum by (instance) (rate(http_server_requests_seconds_count{status=~"5.."}[%1$s]))
+                    / sum by (instance) (rate(http_server_requests_seconds_count[%1$s]))
+                  voters: 1
+                  healthy: value < 0.05
+          """;
 
   private Instant now = Instant.parse("2026-03-02T00:00:00Z");
   private String scrape = "";

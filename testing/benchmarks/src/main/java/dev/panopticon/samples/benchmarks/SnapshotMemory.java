@@ -24,15 +24,13 @@ record SnapshotMemory(long bytes, long textBytes, int samples) {
     List<Sample> read = answer.adapter();
     long bytes = used() - before;
     Set<String> texts = new HashSet<>();
-    read.forEach(
-        sample ->
-            sample
-                .labels()
-                .forEach(
-                    (name, value) -> {
-                      texts.add(name);
-                      texts.add(value);
-                    }));
+    read.forEach(sample ->
+        sample
+            .labels()
+            .forEach((name, value) -> {
+              texts.add(name);
+              texts.add(value);
+            }));
     long textBytes = texts.stream().mapToLong(String::length).sum();
     return new SnapshotMemory(bytes, textBytes, Math.min(first, read.size()));
   }

@@ -132,13 +132,12 @@ final class StorageBlock {
     int postingsAt = index.padTo(Integer.BYTES).size();
     BitBuffer offsets = new BitBuffer().int32(postings.size());
     new TreeMap<>(postings)
-        .forEach(
-            (label, ids) -> {
-              BitBuffer list = new BitBuffer().int32(ids.size());
-              ids.forEach(list::int32);
-              offsets.unsigned(2).string(label.name()).string(label.value());
-              offsets.unsigned(addSection(list));
-            });
+        .forEach((label, ids) -> {
+          BitBuffer list = new BitBuffer().int32(ids.size());
+          ids.forEach(list::int32);
+          offsets.unsigned(2).string(label.name()).string(label.value());
+          offsets.unsigned(addSection(list));
+        });
     int offsetsAt = addSection(offsets);
     BitBuffer contents = new BitBuffer();
     // The two sections of label indexes are not read, so they are empty.

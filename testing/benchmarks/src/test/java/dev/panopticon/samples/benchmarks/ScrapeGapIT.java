@@ -97,18 +97,17 @@ class ScrapeGapIT {
 
   private static void assertCauses(Map<Integer, ClusterStatus> rounds, int interval) {
 
-    rounds.forEach(
-        (second, status) -> {
-          assertThat(causes(status))
-              .as("%d s: %s", second, status.explain())
-              .isSubsetOf(
-                  second <= 0
-                      ? List.of(RootCause.SOURCE)
-                      : List.of(RootCause.SOURCE, "failing", "died"));
-          assertThat(List.of(status.ratingOf("calm"), status.ratingOf("repaired")))
-              .as("%d s: %s", second, status.explain())
-              .isSubsetOf(Rating.HEALTHY, Rating.UNKNOWN);
-        });
+    rounds.forEach((second, status) -> {
+      assertThat(causes(status))
+          .as("%d s: %s", second, status.explain())
+          .isSubsetOf(
+              second <= 0
+                  ? List.of(RootCause.SOURCE)
+                  : List.of(RootCause.SOURCE, "failing", "died"));
+      assertThat(List.of(status.ratingOf("calm"), status.ratingOf("repaired")))
+          .as("%d s: %s", second, status.explain())
+          .isSubsetOf(Rating.HEALTHY, Rating.UNKNOWN);
+    });
     assertThat(causes(rounds.get(0))).containsExactly(RootCause.SOURCE);
     assertThat(causes(rounds.get(240))).contains(RootCause.SOURCE, "died");
     assertThat(causes(rounds.get(2 * interval + (interval < 120 ? 60 : 180)))).contains("failing");
@@ -123,12 +122,12 @@ class ScrapeGapIT {
     add("up{job=\"mail\",instance=\"mail:80\"}", scrapes, at -> at < 0 ? 1 : 0);
     String file =
         """
-    panopticon: 1
-    cluster: site
-    may-be-down: up == 0 unless up offset 5m unless max_over_time(up[5m]) == 1 and on (job) (up == 1 and up offset 5m)
-    components:
-      mail: { extends: classpath:service.yaml, with: { service_job: mail } }
-    """;
+        panopticon: 1
+        cluster: site
+        may-be-down: up == 0 unless up offset 5m unless max_over_time(up[5m]) == 1 and on (job) (up == 1 and up offset 5m)
+        components:
+          mail: { extends: classpath:service.yaml, with: { service_job: mail } }
+        """;
     Cluster rules = RuleFiles.load(Files.writeString(folder.resolve("site.yaml"), file));
     try (ServerProcess server = start();
         PrometheusSource source =

@@ -64,11 +64,10 @@ final class AcceleratedSource implements SampleSource {
     String text =
         RANGE
             .matcher(query.text())
-            .replaceAll(
-                range -> {
-                  Duration length = Duration.parse("PT" + range.group(1).toUpperCase(Locale.ROOT));
-                  return "[" + length.toMillis() / FACTOR + "ms]";
-                });
+            .replaceAll(range -> {
+              Duration length = Duration.parse("PT" + range.group(1).toUpperCase(Locale.ROOT));
+              return "[" + length.toMillis() / FACTOR + "ms]";
+            });
     return new Query(text, query.isTimed());
   }
 }

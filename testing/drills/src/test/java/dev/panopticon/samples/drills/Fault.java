@@ -47,11 +47,10 @@ record Fault(Verb verb, int count, String whom) {
   /** Returns all possible faults of single members as text. */
   static List<String> possible(TestedSystem system) {
     return Stream.of(Verb.values())
-        .flatMap(
-            verb ->
-                system.members().stream()
-                    .filter(verb.isPossible)
-                    .map(member -> verb.name().toLowerCase(Locale.ROOT) + " " + member.name()))
+        .flatMap(verb ->
+            system.members().stream()
+                .filter(verb.isPossible)
+                .map(member -> verb.name().toLowerCase(Locale.ROOT) + " " + member.name()))
         .toList();
   }
 

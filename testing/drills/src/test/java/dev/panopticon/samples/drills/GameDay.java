@@ -195,11 +195,8 @@ final class GameDay {
             .flatMap(component -> component.checks().stream())
             .filter(check -> !check.isBlind())
             .map(check -> check.measured().rating())
-            .noneMatch(
-                measured ->
-                    status.rating().isHealthy()
-                        ? !measured.isHealthy()
-                        : measured == Rating.CRITICAL);
+            .noneMatch(measured ->
+                status.rating().isHealthy() ? !measured.isHealthy() : measured == Rating.CRITICAL);
   }
 
   private static boolean allInstancesAreUp(ClusterStatus status) {

@@ -130,9 +130,8 @@ final class Redis implements TestedSystem {
         members().stream().allMatch(Member::isRunning)
             && words.stream().filter(role -> role.startsWith("replica")).count() == 2
             && running(true)
-                .allMatch(
-                    sentinel ->
-                        cli(sentinel, "sentinel", "ckquorum", "drill").text().startsWith("OK 3 "));
+                .allMatch(sentinel ->
+                    cli(sentinel, "sentinel", "ckquorum", "drill").text().startsWith("OK 3 "));
     return new ActualState(isServed, isWhole, words.toString());
   }
 

@@ -34,14 +34,13 @@ record ScrapeTarget(String job, String instance, int port) {
     targets.stream()
         .map(ScrapeTarget::job)
         .distinct()
-        .forEach(
-            job -> {
-              config.append("  - job_name: ").append(job).append("\n    scrape_timeout: 1s\n");
-              config.append("    static_configs:\n");
-              targets.stream()
-                  .filter(target -> target.job().equals(job))
-                  .forEach(target -> config.append(target.line()));
-            });
+        .forEach(job -> {
+          config.append("  - job_name: ").append(job).append("\n    scrape_timeout: 1s\n");
+          config.append("    static_configs:\n");
+          targets.stream()
+              .filter(target -> target.job().equals(job))
+              .forEach(target -> config.append(target.line()));
+        });
     return config.toString();
   }
 

@@ -181,14 +181,12 @@ class ServeIT {
 
   private void awaitNotification(String status, String alert) {
     Polling.await()
-        .untilAsserted(
-            () ->
-                assertThat(notifications)
-                    .as(output())
-                    .anyMatch(
-                        text ->
-                            text.contains("\"status\":\"" + status + "\",\"alerts\"")
-                                && text.contains(alert)));
+        .untilAsserted(() ->
+            assertThat(notifications)
+                .as(output())
+                .anyMatch(text ->
+                    text.contains("\"status\":\"" + status + "\",\"alerts\"")
+                        && text.contains(alert)));
   }
 
   /** Starts a server that records what it gets, and answers like an exporter. */

@@ -73,11 +73,9 @@ final class ShopInstance implements AutoCloseable {
   private void metrics(HttpExchange exchange) throws IOException {
     long count = responses.values().stream().mapToLong(Long::longValue).sum();
     StringBuilder text = new StringBuilder(METRICS.formatted(count, seconds));
-    responses.forEach(
-        (status, total) ->
-            text.append(
-                "http_requests_total{handler=\"/order\",status=\"%s\"} %s\n"
-                    .formatted(status, total)));
+    responses.forEach((status, total) ->
+        text.append(
+            "http_requests_total{handler=\"/order\",status=\"%s\"} %s\n".formatted(status, total)));
     respond(exchange, 200, text.toString());
   }
 

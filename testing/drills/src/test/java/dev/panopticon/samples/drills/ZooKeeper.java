@@ -79,12 +79,8 @@ final class ZooKeeper implements TestedSystem {
     Stream<Path> provider =
         Stream.of(System.getProperty("java.class.path").split(":"))
             .map(Path::of)
-            .filter(
-                entry ->
-                    entry
-                        .getFileName()
-                        .toString()
-                        .matches("(zookeeper-prom|simpleclient).*\\.jar"));
+            .filter(entry ->
+                entry.getFileName().toString().matches("(zookeeper-prom|simpleclient).*\\.jar"));
     return Stream.concat(debian, provider).map(Path::toString).collect(Collectors.joining(":"));
   }
 

@@ -144,11 +144,10 @@ class AddedMatchersIT {
             .snapshots(List.of(query))) {
       return snapshots
           .map(snapshot -> snapshot.answers().get(query))
-          .flatMap(
-              answer ->
-                  answer instanceof Answer.Samples samples
-                      ? samples.samples().stream().map(one -> one.labels() + " " + one.value())
-                      : isWithoutData(answer) ? Stream.<String>of() : Stream.of(FAILED))
+          .flatMap(answer ->
+              answer instanceof Answer.Samples samples
+                  ? samples.samples().stream().map(one -> one.labels() + " " + one.value())
+                  : isWithoutData(answer) ? Stream.<String>of() : Stream.of(FAILED))
           .map(sample -> sample.replaceAll(",?cluster=\"east\",?", ","))
           .collect(Collectors.toCollection(TreeSet::new));
     }

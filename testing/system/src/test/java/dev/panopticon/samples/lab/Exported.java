@@ -56,11 +56,10 @@ final class Exported {
     }
     return ((Answer.Samples) answer)
         .samples().stream()
-            .map(
-                sample ->
-                    String.join(" ", Stream.of(labels).map(sample.labels()::value).toList())
-                        + " "
-                        + SampleText.number(sample.value()))
+            .map(sample ->
+                String.join(" ", Stream.of(labels).map(sample.labels()::value).toList())
+                    + " "
+                    + SampleText.number(sample.value()))
             .toList();
   }
 

@@ -266,12 +266,11 @@ class ExportedAlertsIT {
     List<Map<String, Map<?, ?>>> listed =
         new Yaml().load(Exported.get(alertmanager, "/api/v2/alerts"));
     return listed.stream()
-        .map(
-            alert ->
-                new Alert(
-                    alert.get("labels"),
-                    alert.get("annotations"),
-                    alert.get("status").get("state").equals("suppressed")))
+        .map(alert ->
+            new Alert(
+                alert.get("labels"),
+                alert.get("annotations"),
+                alert.get("status").get("state").equals("suppressed")))
         .toList();
   }
 }

@@ -175,15 +175,13 @@ class FamiliesIT {
     Cluster rules = scraped("");
 
     Cluster blind =
-        rules.discover(
-            queries -> {
-              Snapshot real = source.fetch(queries);
-              Map<Query, Answer> answers = new HashMap<>(real.answers());
-              answers.replaceAll(
-                  (query, answer) ->
-                      query.text().contains("[15d") ? Answer.failed("slow") : answer);
-              return real.with(answers);
-            });
+        rules.discover(queries -> {
+          Snapshot real = source.fetch(queries);
+          Map<Query, Answer> answers = new HashMap<>(real.answers());
+          answers.replaceAll(
+              (query, answer) -> query.text().contains("[15d") ? Answer.failed("slow") : answer);
+          return real.with(answers);
+        });
 
     ClusterStatus status = blind.evaluate(source.fetch(blind.queries()));
     assertThat(status.rating()).isEqualTo(Rating.UNKNOWN);

@@ -159,12 +159,11 @@ class LateSamplesIT {
     HttpRequest flush =
         HttpRequest.newBuilder(server.uri().resolve("/internal/force_flush")).build();
     Polling.await()
-        .until(
-            () -> {
-              client.send(flush, BodyHandlers.discarding());
-              return source.fetch(List.of(written)).answer(written) instanceof Answer.Samples found
-                  && found.samples().size() == 2 * SITES.size();
-            });
+        .until(() -> {
+          client.send(flush, BodyHandlers.discarding());
+          return source.fetch(List.of(written)).answer(written) instanceof Answer.Samples found
+              && found.samples().size() == 2 * SITES.size();
+        });
   }
 
   private static RemoteWrite samples(Site site) {

@@ -111,11 +111,10 @@ class MergedQueriesIT {
     }
     for (String name : servers) {
       Polling.await()
-          .until(
-              () -> {
-                get(name, "/internal/force_flush"); // only VictoriaMetrics has and needs it
-                return !isEmpty(ask(name, false, List.of(last)).answer(last));
-              });
+          .until(() -> {
+            get(name, "/internal/force_flush"); // only VictoriaMetrics has and needs it
+            return !isEmpty(ask(name, false, List.of(last)).answer(last));
+          });
     }
   }
 
@@ -284,23 +283,20 @@ class MergedQueriesIT {
     send(request, "named_series", SERVERS.keySet());
     List<Query> queries =
         Stream.of("[^-]", "[^-]+", "[^.].*", "x-[^-]{5}", "(?i)B[^.]+", "[^.]+[.]c")
-            .flatMap(
-                pattern ->
-                    Stream.of("=~", "!~")
-                        .map(
-                            operator -> Query.of("named{name%s'%s'}".formatted(operator, pattern))))
+            .flatMap(pattern ->
+                Stream.of("=~", "!~")
+                    .map(operator -> Query.of("named{name%s'%s'}".formatted(operator, pattern))))
             .toList();
 
     for (String server : SERVERS.keySet()) {
       Snapshot rewritten = ask(server, true, queries);
       Snapshot written = ask(server, false, queries);
       assertThat(queries)
-          .allSatisfy(
-              query ->
-                  assertThat(text(rewritten.answer(query)))
-                      .as("%s: %s", server, query)
-                      .isNotEmpty()
-                      .isEqualTo(text(written.answer(query))));
+          .allSatisfy(query ->
+              assertThat(text(rewritten.answer(query)))
+                  .as("%s: %s", server, query)
+                  .isNotEmpty()
+                  .isEqualTo(text(written.answer(query))));
     }
   }
 
@@ -351,9 +347,8 @@ class MergedQueriesIT {
 
     long mergeable = names.stream().filter(name -> name.length() <= 58).count();
     assertThat(SERVERS.keySet())
-        .allSatisfy(
-            server ->
-                assertThat(compare(server, List.of(queries)).withSamples()).isEqualTo(mergeable));
+        .allSatisfy(server ->
+            assertThat(compare(server, List.of(queries)).withSamples()).isEqualTo(mergeable));
   }
 
   /**
@@ -404,10 +399,8 @@ class MergedQueriesIT {
     List<MergedQuery> parts =
         queries.stream()
             .filter(MergedQuery::isJoinable)
-            .filter(
-                one ->
-                    apart.answer(one.query()) instanceof Answer.Samples all
-                        && all.warnings().isEmpty())
+            .filter(one ->
+                apart.answer(one.query()) instanceof Answer.Samples all && all.warnings().isEmpty())
             .toList();
     List<JoinedQuery> joins = JoinedQuery.of(parts);
     Snapshot joined = ask(server, false, joins.stream().map(JoinedQuery::query).toList());
@@ -442,11 +435,10 @@ class MergedQueriesIT {
 
       Snapshot alone = ask(PROMETHEUS, false, shop.queries());
       shop.queries()
-          .forEach(
-              query ->
-                  assertThat(text(merged.answer(query)))
-                      .as(query.text())
-                      .isEqualTo(text(alone.answer(query))));
+          .forEach(query ->
+              assertThat(text(merged.answer(query)))
+                  .as(query.text())
+                  .isEqualTo(text(alone.answer(query))));
       assertThat(shop.evaluate(merged).component("service-2").orElseThrow().rating())
           .isEqualTo(Rating.CRITICAL);
     }
@@ -539,9 +531,8 @@ class MergedQueriesIT {
         try (PrometheusSource plain = source(server).withQueryMerging(false)) {
           Snapshot whole = plain.range(at, at, STEP).snapshots(queries).findFirst().orElseThrow();
           assertThat(queries)
-              .allSatisfy(
-                  query ->
-                      assertThat(text(cheap.answer(query))).isEqualTo(text(whole.answer(query))));
+              .allSatisfy(query ->
+                  assertThat(text(cheap.answer(query))).isEqualTo(text(whole.answer(query))));
         }
         assertThat(isEmpty(cheap.answer(queries.get(0)))).isEqualTo(age != 60 && age != 90);
       }
@@ -552,16 +543,14 @@ class MergedQueriesIT {
   void fetchEach_clusterThatTheServerNeverHad_hasNoDataBesideOneThatHas() {
     List<List<Query>> clusters =
         Stream.of("cart", "never", "mail")
-            .map(
-                job ->
-                    List.of(Query.of("count(count_over_time(m{job=\"%s\"}[1h]))".formatted(job))))
+            .map(job ->
+                List.of(Query.of("count(count_over_time(m{job=\"%s\"}[1h]))".formatted(job))))
             .toList();
     try (PrometheusSource source = source(PROMETHEUS)) {
       assertThat(source.fetchEach(clusters))
           .map(snapshot -> snapshot.answers().values().iterator().next())
-          .map(
-              answer ->
-                  answer instanceof Answer.Failed failed ? failed.trouble().name() : "samples")
+          .map(answer ->
+              answer instanceof Answer.Failed failed ? failed.trouble().name() : "samples")
           .containsExactly("samples", "NO_DATA", "samples");
     }
   }
@@ -599,10 +588,8 @@ class MergedQueriesIT {
   private static long requests() throws IOException, InterruptedException {
     return get(PROMETHEUS, "/metrics")
         .lines()
-        .filter(
-            line ->
-                line.startsWith(
-                    "prometheus_engine_query_duration_seconds_count{slice=\"queue_time\"}"))
+        .filter(line ->
+            line.startsWith("prometheus_engine_query_duration_seconds_count{slice=\"queue_time\"}"))
         .mapToLong(line -> Long.parseLong(line.substring(line.lastIndexOf(' ') + 1)))
         .findFirst()
         .orElseThrow();

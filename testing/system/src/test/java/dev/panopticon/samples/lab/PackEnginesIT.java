@@ -118,12 +118,11 @@ class PackEnginesIT {
     for (ServerProcess server : SERVERS) {
       Query last = Query.of("written_last");
       Polling.await()
-          .until(
-              () -> {
-                flush(server);
-                return fetch(server, List.of(last)).answer(last) instanceof Answer.Samples found
-                    && !found.samples().isEmpty();
-              });
+          .until(() -> {
+            flush(server);
+            return fetch(server, List.of(last)).answer(last) instanceof Answer.Samples found
+                && !found.samples().isEmpty();
+          });
     }
   }
 
@@ -147,16 +146,15 @@ class PackEnginesIT {
         .filter(series -> series.name().matches(".*_(count|sum|bucket)"))
         .map(series -> new PackSeries(series.name().replaceAll("_[a-z]+$", ""), series.labels()))
         .distinct()
-        .forEach(
-            histogram -> {
-              writeClassic(common, histogram.with("example", "classic"));
-              writeRanges(common, histogram.with("example", "ranges"));
-              writeClassic(current, histogram.with("example", "both"));
-              for (String example : List.of("native", "both")) {
-                current.addNative(
-                    histogram.name(), histogram.with("example", example).labels(), OLD_SECONDS);
-              }
-            });
+        .forEach(histogram -> {
+          writeClassic(common, histogram.with("example", "classic"));
+          writeRanges(common, histogram.with("example", "ranges"));
+          writeClassic(current, histogram.with("example", "both"));
+          for (String example : List.of("native", "both")) {
+            current.addNative(
+                histogram.name(), histogram.with("example", example).labels(), OLD_SECONDS);
+          }
+        });
   }
 
   private static void writeClassic(RemoteWrite request, PackSeries histogram) {
@@ -165,13 +163,12 @@ class PackEnginesIT {
     request.add(name + "_count", histogram.labels(), OLD_SECONDS, 0, growing(2));
     request.add(name + "_sum", histogram.labels(), OLD_SECONDS, 0, growing(seconds));
     Map.of(1, BOUNDS, 2, HIGH_BOUNDS)
-        .forEach(
-            (perSecond, bounds) -> {
-              for (String bound : bounds) {
-                Map<String, String> labels = histogram.with("le", bound).labels();
-                request.add(name + "_bucket", labels, OLD_SECONDS, 0, growing(perSecond));
-              }
-            });
+        .forEach((perSecond, bounds) -> {
+          for (String bound : bounds) {
+            Map<String, String> labels = histogram.with("le", bound).labels();
+            request.add(name + "_bucket", labels, OLD_SECONDS, 0, growing(perSecond));
+          }
+        });
   }
 
   private static void writeRanges(RemoteWrite request, PackSeries histogram) {
@@ -262,18 +259,17 @@ class PackEnginesIT {
             "dead", age -> age > 480,
             "crashing", age -> age > 240 || age % 60 < 30,
             "repaired", age -> age > 840 || age < 600 || age % 60 < 30);
-    isUp.forEach(
-        (state, answers) -> {
-          Map<String, String> target = Map.of("job", "restarts/" + state, "instance", "a");
-          request.add("up", target, 1_800, 0, age -> answers.test(age) ? 1 : 0);
-          int lastStart = state.equals("dead") ? 86_400 : state.equals("crashing") ? 20 : 620;
-          request.add(
-              "process_start_time_seconds",
-              target,
-              1_800,
-              state.equals("dead") ? 495 : 0,
-              age -> now - (age > lastStart ? 86_400 : lastStart));
-        });
+    isUp.forEach((state, answers) -> {
+      Map<String, String> target = Map.of("job", "restarts/" + state, "instance", "a");
+      request.add("up", target, 1_800, 0, age -> answers.test(age) ? 1 : 0);
+      int lastStart = state.equals("dead") ? 86_400 : state.equals("crashing") ? 20 : 620;
+      request.add(
+          "process_start_time_seconds",
+          target,
+          1_800,
+          state.equals("dead") ? 495 : 0,
+          age -> now - (age > lastStart ? 86_400 : lastStart));
+    });
   }
 
   private static void writeDottedNames(RemoteWrite request) {
@@ -335,10 +331,8 @@ class PackEnginesIT {
 
       assertThat(queries)
           .isNotEmpty()
-          .allSatisfy(
-              query ->
-                  assertThat(values(ranges.answer(query)))
-                      .isEqualTo(values(classic.answer(query))));
+          .allSatisfy(query ->
+              assertThat(values(ranges.answer(query))).isEqualTo(values(classic.answer(query))));
     }
   }
 

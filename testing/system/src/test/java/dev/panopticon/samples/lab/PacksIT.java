@@ -43,14 +43,12 @@ class PacksIT {
 
       assertThat(answers).hasSizeGreaterThan(300);
       assertThat(answers)
-          .allSatisfy(
-              (query, answer) ->
-                  assertThat(answer)
-                      .as(query.text())
-                      .isInstanceOfSatisfying(
-                          Answer.Failed.class,
-                          failed ->
-                              assertThat(failed.trouble()).isEqualTo(Answer.Trouble.NO_DATA)));
+          .allSatisfy((query, answer) ->
+              assertThat(answer)
+                  .as(query.text())
+                  .isInstanceOfSatisfying(
+                      Answer.Failed.class,
+                      failed -> assertThat(failed.trouble()).isEqualTo(Answer.Trouble.NO_DATA)));
     }
   }
 }

@@ -184,23 +184,20 @@ class PrometheusIT {
   @Test
   void queriesThatRulesRefuseUnasked_areRefusedHere() throws IOException {
     assertThat(answers("invalid.txt").values())
-        .allSatisfy(
-            answer ->
-                assertThat(answer)
-                    .isInstanceOfSatisfying(
-                        Answer.Failed.class,
-                        failed -> {
-                          assertThat(failed.trouble()).isEqualTo(Answer.Trouble.REJECTED);
-                          assertThat(failed.isWrongQuery()).isTrue();
-                        }));
+        .allSatisfy(answer ->
+            assertThat(answer)
+                .isInstanceOfSatisfying(
+                    Answer.Failed.class,
+                    failed -> {
+                      assertThat(failed.trouble()).isEqualTo(Answer.Trouble.REJECTED);
+                      assertThat(failed.isWrongQuery()).isTrue();
+                    }));
     assertThat(answers("no-vector.txt").values())
-        .allSatisfy(
-            answer ->
-                assertThat(answer)
-                    .isInstanceOfSatisfying(
-                        Answer.Failed.class,
-                        failed ->
-                            assertThat(failed.trouble()).isEqualTo(Answer.Trouble.NO_VECTOR)));
+        .allSatisfy(answer ->
+            assertThat(answer)
+                .isInstanceOfSatisfying(
+                    Answer.Failed.class,
+                    failed -> assertThat(failed.trouble()).isEqualTo(Answer.Trouble.NO_VECTOR)));
     assertThat(answers("valid.txt"))
         .allSatisfy(
             (query, answer) -> assertThat(answer).as(query).isInstanceOf(Answer.Samples.class));

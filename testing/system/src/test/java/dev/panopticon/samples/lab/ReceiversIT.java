@@ -277,10 +277,9 @@ class ReceiversIT {
   private SampleSource down(String... jobs) {
     String text =
         Stream.of("mysql", "web", "redis")
-            .map(
-                job ->
-                    "up{job=\"%1$s\",instance=\"%1$s1\"} %2$d"
-                        .formatted(job, List.of(jobs).contains(job) ? 0 : 1))
+            .map(job ->
+                "up{job=\"%1$s\",instance=\"%1$s1\"} %2$d"
+                    .formatted(job, List.of(jobs).contains(job) ? 0 : 1))
             .collect(Collectors.joining("\n"));
     return queries -> RecordedSamples.of(SampleText.parse(text), now).fetch(queries);
   }

@@ -104,11 +104,10 @@ class RequestsIT {
   static void watch(@TempDir Path temp) throws IOException, InterruptedException {
     writeStories();
     StringBuilder rules = new StringBuilder("panopticon: 1\ncluster: shop\ncomponents:\n");
-    PACKS.forEach(
-        (job, pack) ->
-            rules.append(
-                "  %1$s: { extends: 'classpath:%2$s.yaml', with: { %3$s: %1$s, short_window: 45s } }\n"
-                    .formatted(job, pack, PARAMETERS.get(pack))));
+    PACKS.forEach((job, pack) ->
+        rules.append(
+            "  %1$s: { extends: 'classpath:%2$s.yaml', with: { %3$s: %1$s, short_window: 45s } }\n"
+                .formatted(job, pack, PARAMETERS.get(pack))));
     cluster = RuleFiles.load(Files.writeString(temp.resolve("shop.yaml"), rules));
     SERVERS.add(
         ServerProcess.startPrometheus(
@@ -296,9 +295,8 @@ class RequestsIT {
 
   private static Map<String, Rating> byComponent(ClusterStatus status) {
     return status.components().stream()
-        .filter(
-            one ->
-                List.of("flask", "stopped", "third", "quiet", "go").contains(one.component().id()))
+        .filter(one ->
+            List.of("flask", "stopped", "third", "quiet", "go").contains(one.component().id()))
         .collect(toMap(one -> one.component().id(), one -> one.rating()));
   }
 }

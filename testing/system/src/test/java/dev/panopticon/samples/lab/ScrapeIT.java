@@ -234,15 +234,14 @@ class ScrapeIT {
       boolean isOpenMetrics = i % 2 == 1;
       serve(new RandomScrapes(SEED + i, isOpenMetrics, now).next(), isOpenMetrics);
     }
-    compare(
-        (server, scrape) -> {
-          for (String selector : SELECTORS) {
-            assertThat(byTarget(samples(scrape, selector)))
-                .as(selector)
-                .isEqualTo(byTarget(samples(server, selector)));
-          }
-          assertThat(samples(scrape, "up")).extracting(Sample::value).contains(0.0, 1.0);
-        });
+    compare((server, scrape) -> {
+      for (String selector : SELECTORS) {
+        assertThat(byTarget(samples(scrape, selector)))
+            .as(selector)
+            .isEqualTo(byTarget(samples(server, selector)));
+      }
+      assertThat(samples(scrape, "up")).extracting(Sample::value).contains(0.0, 1.0);
+    });
   }
 
   /** Patterns that recorded samples refuse may mean anything to a server. */
@@ -271,20 +270,19 @@ class ScrapeIT {
     StringBuilder text = new StringBuilder();
     values.forEach(value -> text.append("m{a=\"%s\"} 1\n".formatted(value.replace("\\v", "\013"))));
     serve(text.toString().getBytes(StandardCharsets.UTF_8), false);
-    compare(
-        (server, scrape) -> {
-          int answered = 0;
-          for (String pattern : patterns) {
-            Query query = Query.of("m{a=~`" + pattern + "`}");
-            if (scrape.fetch(List.of(query)).answer(query) instanceof Answer.Samples found) {
-              assertThat(selected(found.samples()))
-                  .as(pattern)
-                  .isEqualTo(selected(samples(server, query.text())));
-              answered++;
-            }
-          }
-          assertThat(answered).isGreaterThan(total / 4);
-        });
+    compare((server, scrape) -> {
+      int answered = 0;
+      for (String pattern : patterns) {
+        Query query = Query.of("m{a=~`" + pattern + "`}");
+        if (scrape.fetch(List.of(query)).answer(query) instanceof Answer.Samples found) {
+          assertThat(selected(found.samples()))
+              .as(pattern)
+              .isEqualTo(selected(samples(server, query.text())));
+          answered++;
+        }
+      }
+      assertThat(answered).isGreaterThan(total / 4);
+    });
   }
 
   private static Set<Labels> selected(List<Sample> answer) {
@@ -324,9 +322,8 @@ class ScrapeIT {
         serve(text.getBytes(StandardCharsets.UTF_8), end.contains("EOF"));
       }
     }
-    compare(
-        (server, scrape) ->
-            assertThat(samples(scrape, "up")).extracting(Sample::value).contains(0.0, 1.0));
+    compare((server, scrape) ->
+        assertThat(samples(scrape, "up")).extracting(Sample::value).contains(0.0, 1.0));
   }
 
   @Test
@@ -421,19 +418,18 @@ class ScrapeIT {
   private List<String> different(
       Map<String, Map<Labels, Double>> expected, Map<String, Map<Labels, Double>> found) {
     List<String> different = new ArrayList<>();
-    expected.forEach(
-        (target, samples) -> {
-          if (!samples.equals(found.get(target))) {
-            byte[] text = texts.get(Integer.parseInt(target)).text();
-            different.add(
-                "%s: %s%nPrometheus: %s%nscrape:     %s%n"
-                    .formatted(
-                        target,
-                        VisibleText.of(new String(text, StandardCharsets.ISO_8859_1)),
-                        samples,
-                        found.get(target)));
-          }
-        });
+    expected.forEach((target, samples) -> {
+      if (!samples.equals(found.get(target))) {
+        byte[] text = texts.get(Integer.parseInt(target)).text();
+        different.add(
+            "%s: %s%nPrometheus: %s%nscrape:     %s%n"
+                .formatted(
+                    target,
+                    VisibleText.of(new String(text, StandardCharsets.ISO_8859_1)),
+                    samples,
+                    found.get(target)));
+      }
+    });
     return different;
   }
 

@@ -39,17 +39,16 @@ final class SelectedSeries {
       }
     }
     Set<PackSeries> series = new LinkedHashSet<>();
-    selectors.forEach(
-        (selector, metric) -> {
-          Map<String, String> labels = new TreeMap<>(Map.of("job", "any", "instance", value));
-          usedLabels.get(metric).stream()
-              .filter(label -> !NOT_ADDED.contains(label))
-              .forEach(label -> labels.putIfAbsent(label, value));
-          selector.matchers().forEach(matcher -> satisfy(matcher, labels, value));
-          labels.remove("__name__");
-          labels.values().removeIf(String::isEmpty);
-          series.add(new PackSeries(metric, labels));
-        });
+    selectors.forEach((selector, metric) -> {
+      Map<String, String> labels = new TreeMap<>(Map.of("job", "any", "instance", value));
+      usedLabels.get(metric).stream()
+          .filter(label -> !NOT_ADDED.contains(label))
+          .forEach(label -> labels.putIfAbsent(label, value));
+      selector.matchers().forEach(matcher -> satisfy(matcher, labels, value));
+      labels.remove("__name__");
+      labels.values().removeIf(String::isEmpty);
+      series.add(new PackSeries(metric, labels));
+    });
     return series;
   }
 

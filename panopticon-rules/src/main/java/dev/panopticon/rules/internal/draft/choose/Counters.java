@@ -52,9 +52,8 @@ record Counters(Site site) {
     ServiceCounter best =
         site.applications()
             .counter(job)
-            .filter(
-                one ->
-                    one.fit() == Fit.REQUESTS && one.protocol().equals(Optional.of(Protocol.HTTP)))
+            .filter(one ->
+                one.fit() == Fit.REQUESTS && one.protocol().equals(Optional.of(Protocol.HTTP)))
             .orElse(null);
     List<ServiceCounter> ofPack =
         site.applications().counters(job).stream()
@@ -80,10 +79,9 @@ record Counters(Site site) {
         && known.countersOf(counter.metric().name()).stream()
             .flatMap(text -> QueryFacts.of(text).selectors().stream())
             .flatMap(one -> one.matchers().stream())
-            .anyMatch(
-                one ->
-                    one.label().equals(counter.route())
-                        && one.operator() == Matcher.Operator.NOT_MATCHES);
+            .anyMatch(one ->
+                one.label().equals(counter.route())
+                    && one.operator() == Matcher.Operator.NOT_MATCHES);
   }
 
   /** Returns whether a job's known counter has had only probes, while another one has had work. */

@@ -163,10 +163,9 @@ final class Families {
    */
   private static List<Part> writers(Draft draft, Members members) {
     return draft.parts().stream()
-        .filter(
-            one ->
-                (one.kind() == Kind.UNKNOWN || countsMembers(one, members))
-                    && members.jobs().contains(one.job().label()))
+        .filter(one ->
+            (one.kind() == Kind.UNKNOWN || countsMembers(one, members))
+                && members.jobs().contains(one.job().label()))
         .filter(one -> one.job().hasOnlyOwnMetrics())
         .toList();
   }

@@ -119,13 +119,12 @@ record FollowedParts(Site site) {
             .filter(id -> !named.containsValue(id))
             .collect(Collectors.toCollection(HashSet::new));
     Map<String, String> ids = new HashMap<>();
-    named.forEach(
-        (name, old) -> {
-          boolean isShared = namesakes.getOrDefault(name.id(), 0L) > 1 || taken.contains(name.id());
-          String id = Ids.free(isShared ? name.longId() : name.id(), taken);
-          taken.add(id);
-          ids.put(old, id);
-        });
+    named.forEach((name, old) -> {
+      boolean isShared = namesakes.getOrDefault(name.id(), 0L) > 1 || taken.contains(name.id());
+      String id = Ids.free(isShared ? name.longId() : name.id(), taken);
+      taken.add(id);
+      ids.put(old, id);
+    });
     return ids;
   }
 
@@ -146,10 +145,8 @@ record FollowedParts(Site site) {
     return Stream.concat(
         Stream.of(part.withOnly(packs.getOrDefault(false, List.of()))),
         exporters.stream()
-            .map(
-                pack ->
-                    Part.of(
-                        part.id() + "-" + pack.id(), Kind.SERVICE, List.of(pack), part.jobs())));
+            .map(pack ->
+                Part.of(part.id() + "-" + pack.id(), Kind.SERVICE, List.of(pack), part.jobs())));
   }
 
   Optional<WorkloadName> workload(Part part) {

@@ -20,16 +20,15 @@ final class HealthExporters {
 
   /** Returns a draft in which these exporters are probes. */
   static Draft asProbes(Draft draft) {
-    return draft.map(
-        part ->
-            FollowedParts.arePossible(draft.site()) && isOne(part, draft.site())
-                ? part.withKind(Kind.PROBE)
-                    .withKey(
-                        "init",
-                        Value.field("kind", Value.text("probe"))
-                            .because("it reports on the workloads beside it"))
-                    .withCheckKey("answers", "symptom", Value.of(true))
-                : part);
+    return draft.map(part ->
+        FollowedParts.arePossible(draft.site()) && isOne(part, draft.site())
+            ? part.withKind(Kind.PROBE)
+                .withKey(
+                    "init",
+                    Value.field("kind", Value.text("probe"))
+                        .because("it reports on the workloads beside it"))
+                .withCheckKey("answers", "symptom", Value.of(true))
+            : part);
   }
 
   private static boolean isOne(Part part, Site site) {

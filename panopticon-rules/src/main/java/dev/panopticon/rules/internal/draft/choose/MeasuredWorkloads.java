@@ -57,11 +57,10 @@ record MeasuredWorkloads(WorkloadFacts facts, Inventory inventory, Linker<Worklo
   /** The exporter "postgres" may watch a managed database, and not "wiki-postgres" beside it. */
   private static boolean namesAnotherOwner(Workload workload, List<String> words) {
     return Stream.of(workload.name().split("-", -1))
-        .anyMatch(
-            own ->
-                !Words.STORE_WORDS.contains(own)
-                    && !own.equals(workload.namespace())
-                    && words.stream().noneMatch(own::startsWith));
+        .anyMatch(own ->
+            !Words.STORE_WORDS.contains(own)
+                && !own.equals(workload.namespace())
+                && words.stream().noneMatch(own::startsWith));
   }
 
   /** Returns the only unscraped workload among some that fits the name of an exporter. */
@@ -83,10 +82,8 @@ record MeasuredWorkloads(WorkloadFacts facts, Inventory inventory, Linker<Worklo
         words.stream().map(word -> Words.SYSTEM_NAMES.getOrDefault(word, word)).toList();
     return only(candidates.stream()
             .filter(one -> one.is(Workload.STATEFUL_SET) && fits(one, spelledOut)))
-        .or(
-            () ->
-                only(
-                    candidates.stream().filter(one -> one.name().equals(String.join("-", words)))));
+        .or(() ->
+            only(candidates.stream().filter(one -> one.name().equals(String.join("-", words)))));
   }
 
   private boolean fits(Workload workload, List<String> words) {

@@ -123,11 +123,10 @@ final class PackChoice {
   /** An addition needs its metrics, unless they appear with the first request. */
   private List<Pack> usable(List<Pack> group, Job job) {
     return group.stream()
-        .filter(
-            pack ->
-                !pack.isAddition()
-                    || !pack.hints().requests().isEmpty()
-                    || site.matches().isKnown(job, pack))
+        .filter(pack ->
+            !pack.isAddition()
+                || !pack.hints().requests().isEmpty()
+                || site.matches().isKnown(job, pack))
         .toList();
   }
 

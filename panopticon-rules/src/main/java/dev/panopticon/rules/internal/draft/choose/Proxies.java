@@ -49,11 +49,10 @@ final class Proxies {
         .siteLabel(counter)
         .filter(label -> !isInPods || counter.metric().values(label).size() > 1)
         .filter(any -> !part.job().pushes())
-        .map(
-            label ->
-                Part.of(part.id(), Kind.PROXY, List.of(), part.jobs())
-                    .withSelection(part.selection())
-                    .withPack(site, ACCESS_LOG, log -> withCounter(log, counter, label)));
+        .map(label ->
+            Part.of(part.id(), Kind.PROXY, List.of(), part.jobs())
+                .withSelection(part.selection())
+                .withPack(site, ACCESS_LOG, log -> withCounter(log, counter, label)));
   }
 
   private static Part withCounter(Part log, ServiceCounter counter, String siteLabel) {

@@ -74,21 +74,20 @@ final class WebServers {
     Linker<Part> scraped = Part.linker(parts, site);
     return (!backends.isEmpty() || proxy.has("nginx-vts"))
         && backends.stream()
-            .noneMatch(
-                backend ->
-                    workloads.namesService(backend)
-                        || !workloads
-                            .ofBackend(
-                                backend,
-                                Linker.ANY_NAMESPACE,
-                                other -> !WorkloadName.of(other).equals(own))
-                            .found()
-                            .isEmpty()
-                        || !scraped
-                            .ofBackend(
-                                backend, Linker.ANY_NAMESPACE, other -> isOfOtherPods(other, proxy))
-                            .found()
-                            .isEmpty());
+            .noneMatch(backend ->
+                workloads.namesService(backend)
+                    || !workloads
+                        .ofBackend(
+                            backend,
+                            Linker.ANY_NAMESPACE,
+                            other -> !WorkloadName.of(other).equals(own))
+                        .found()
+                        .isEmpty()
+                    || !scraped
+                        .ofBackend(
+                            backend, Linker.ANY_NAMESPACE, other -> isOfOtherPods(other, proxy))
+                        .found()
+                        .isEmpty());
   }
 
   private boolean isOfOtherPods(Part other, Part proxy) {

@@ -102,10 +102,8 @@ final class Workloads {
         && (part.selection().where().isEmpty()
             || (!labels.isEmpty()
                 && labels.stream()
-                    .allMatch(
-                        one ->
-                            Conventions.NAMESPACE_LABELS.contains(one)
-                                || Workload.lacksLabel(one))))
+                    .allMatch(one ->
+                        Conventions.NAMESPACE_LABELS.contains(one) || Workload.lacksLabel(one))))
         && site.targets(part.jobs()).stream().noneMatch(one -> one.namespace().isEmpty());
   }
 

@@ -94,18 +94,16 @@ final class Counterparts {
     Job job = component.job();
     boolean needsItsOwn = job.usesGateway() || SharedJobs.isShared(job.label());
     return askingAbout(component).stream()
-        .filter(
-            one ->
-                !needsItsOwn
-                    || !ratesMore(one, component)
-                    || isNamesake(one, component)
-                    || (!one.part().selection().where().isEmpty() && one.lacksLabelOf(component)))
+        .filter(one ->
+            !needsItsOwn
+                || !ratesMore(one, component)
+                || isNamesake(one, component)
+                || (!one.part().selection().where().isEmpty() && one.lacksLabelOf(component)))
         .min(
-            Comparator.comparing(
-                    (WrittenPart one) ->
-                        component.packs().stream()
-                            .limit(1)
-                            .noneMatch(pack -> one.part().has(pack.name())))
+            Comparator.comparing((WrittenPart one) ->
+                    component.packs().stream()
+                        .limit(1)
+                        .noneMatch(pack -> one.part().has(pack.name())))
                 .thenComparing(one -> !isNamesake(one, component)));
   }
 
@@ -114,13 +112,11 @@ final class Counterparts {
     Job job = component.job();
     String whole = Job.whole(job.label(), Job.UP).matchers();
     return file.parts().stream()
-        .filter(
-            one ->
-                isNamesake(one, component) && !job.where().isEmpty() && one.part().jobs().isEmpty())
-        .filter(
-            one ->
-                one.selectors().values().stream()
-                    .anyMatch(own -> own.isOfPart() && own.job().equals(whole)))
+        .filter(one ->
+            isNamesake(one, component) && !job.where().isEmpty() && one.part().jobs().isEmpty())
+        .filter(one ->
+            one.selectors().values().stream()
+                .anyMatch(own -> own.isOfPart() && own.job().equals(whole)))
         .findFirst();
   }
 
@@ -217,14 +213,11 @@ final class Counterparts {
     boolean isOptional = wanted.stream().flatMap(this::absentDefaults).anyMatch(matcher::equals);
     return file.cluster().components().stream()
         .flatMap(component -> component.checks().stream())
-        .filter(
-            check ->
-                !isOptional || check.queries().stream().anyMatch(one -> startsWithUp(matcher, one)))
+        .filter(check ->
+            !isOptional || check.queries().stream().anyMatch(one -> startsWithUp(matcher, one)))
         .map(check -> check.question().inputs().get(0).alternatives())
-        .anyMatch(
-            queries ->
-                queries.stream()
-                    .allMatch(query -> selecting(matcher, query).findAny().isPresent()));
+        .anyMatch(queries ->
+            queries.stream().allMatch(query -> selecting(matcher, query).findAny().isPresent()));
   }
 
   /** Returns the selectors of a query that have a matcher. */

@@ -295,19 +295,17 @@ public final class DraftComparison {
         .forEach(one -> all.put(one, following.workloads().get(one.id())));
     following.sidecars().forEach(one -> all.put(one.part(), one.workload()));
     List<String> lines = new ArrayList<>();
-    all.forEach(
-        (part, workload) ->
-            counterparts.askingAbout(part).stream()
-                .filter(old -> old.part().has(part.packs().get(0).name()))
-                .forEach(
-                    old ->
-                        lines.add(
-                            "%s: %s is part of the workload %s in %s; to rate it with that name and team, delete this component and update again"
-                                .formatted(
-                                    old.at().component(),
-                                    old.id(),
-                                    workload.name(),
-                                    workload.namespace()))));
+    all.forEach((part, workload) ->
+        counterparts.askingAbout(part).stream()
+            .filter(old -> old.part().has(part.packs().get(0).name()))
+            .forEach(old ->
+                lines.add(
+                    "%s: %s is part of the workload %s in %s; to rate it with that name and team, delete this component and update again"
+                        .formatted(
+                            old.at().component(),
+                            old.id(),
+                            workload.name(),
+                            workload.namespace()))));
     return lines;
   }
 }

@@ -33,11 +33,10 @@ record NewEntries(Draft draft, WrittenFile file, Counterparts counterparts) {
         counterparts.followed().stream().map(Part::id).collect(Collectors.toSet());
     Stream<Part> parts =
         counterparts.wanted().stream()
-            .filter(
-                one ->
-                    counterparts.ids().containsKey(one.id())
-                        && counterparts.of(one.id()) == null
-                        && !followed.contains(one.id()));
+            .filter(one ->
+                counterparts.ids().containsKey(one.id())
+                    && counterparts.of(one.id()) == null
+                    && !followed.contains(one.id()));
     return Stream.concat(templates(), parts)
         .flatMap(one -> Stream.concat(Stream.of(""), text(one).stream()))
         .toList();
@@ -52,22 +51,19 @@ record NewEntries(Draft draft, WrittenFile file, Counterparts counterparts) {
     List<Job> unrated =
         Stream.concat(
                 counterparts.followed().stream()
-                    .filter(
-                        one ->
-                            following.member(one, file.cluster()).isPresent()
-                                && !following.isRated(one, file.cluster(), draft.site())),
+                    .filter(one ->
+                        following.member(one, file.cluster()).isPresent()
+                            && !following.isRated(one, file.cluster(), draft.site())),
                 following.sidecars().stream()
-                    .filter(
-                        one ->
-                            counterparts.askingAbout(one.part()).isEmpty()
-                                && one.isUnrated(file.cluster()))
+                    .filter(one ->
+                        counterparts.askingAbout(one.part()).isEmpty()
+                            && one.isUnrated(file.cluster()))
                     .map(Following.Sidecar::part))
             .map(Part::job)
             .toList();
     return Templates.of(draft).templates().stream()
-        .filter(
-            one ->
-                !Collections.disjoint(one.jobs(), unrated) && !file.cluster().isDisabled(one.id()))
+        .filter(one ->
+            !Collections.disjoint(one.jobs(), unrated) && !file.cluster().isDisabled(one.id()))
         .map(one -> one.withId(Ids.free(one.id(), file.ids())));
   }
 
@@ -121,9 +117,8 @@ record NewEntries(Draft draft, WrittenFile file, Counterparts counterparts) {
   private List<String> stacksOfNeighbours(Part part) {
     return counterparts.wanted().stream()
         .filter(one -> one.isApplication() && one.links().stacks().equals(part.links().stacks()))
-        .flatMap(
-            one ->
-                Stream.ofNullable(counterparts.of(one.id())).filter(old -> !old.lacksLabelOf(one)))
+        .flatMap(one ->
+            Stream.ofNullable(counterparts.of(one.id())).filter(old -> !old.lacksLabelOf(one)))
         .flatMap(old -> old.part().links().stacks().stream())
         .distinct()
         .toList();
@@ -134,14 +129,13 @@ record NewEntries(Draft draft, WrittenFile file, Counterparts counterparts) {
     Map<String, Map<String, List<String>>> proxies = new TreeMap<>();
     part.links()
         .proxies()
-        .forEach(
-            (proxy, labels) -> {
-              String id = counterparts.ids().get(proxy);
-              WrittenPart old = counterparts.of(proxy);
-              if (id != null && (old == null || old.hasBackends())) {
-                proxies.put(id, labels);
-              }
-            });
+        .forEach((proxy, labels) -> {
+          String id = counterparts.ids().get(proxy);
+          WrittenPart old = counterparts.of(proxy);
+          if (id != null && (old == null || old.hasBackends())) {
+            proxies.put(id, labels);
+          }
+        });
     return proxies;
   }
 

@@ -109,12 +109,10 @@ final class WrittenFileReader {
         jobMatchers(file.cluster().component(component.id()).orElse(component));
     List<Job> read =
         jobs.stream()
-            .filter(
-                job ->
-                    site.targets(List.of(job)).stream()
-                        .anyMatch(
-                            target ->
-                                selectors.values().stream().anyMatch(one -> one.matches(target))))
+            .filter(job ->
+                site.targets(List.of(job)).stream()
+                    .anyMatch(
+                        target -> selectors.values().stream().anyMatch(one -> one.matches(target))))
             .toList();
     Part part =
         Part.of(component.id(), InitHints.read(keys, new Problems()).kind(), packs(loaded), read)
@@ -140,13 +138,12 @@ final class WrittenFileReader {
         .map(Check::voters)
         .filter(voters -> !voters.by().isEmpty()) // one exporter may report on all members
         .findFirst()
-        .map(
-            voters ->
-                new Size(
-                    voters.mayBeMore() ? Size.Rule.AT_LEAST : Size.Rule.EXACTLY,
-                    List.of(),
-                    voters.expected(),
-                    ""))
+        .map(voters ->
+            new Size(
+                voters.mayBeMore() ? Size.Rule.AT_LEAST : Size.Rule.EXACTLY,
+                List.of(),
+                voters.expected(),
+                ""))
         .orElse(Size.NONE);
   }
 
@@ -220,14 +217,12 @@ final class WrittenFileReader {
         .filter(check -> !component.position().isOfProxy(check))
         .sorted(Comparator.comparing(check -> !check.isUp()))
         .flatMap(check -> check.queries().stream())
-        .forEach(
-            query ->
-                jobMatchers(query).forEach(job -> parts.putIfAbsent(job, partMatchers(query))));
-    parts.forEach(
-        (job, part) ->
-            matchers.computeIfAbsent(
-                "{" + job + part + "}",
-                text -> new JobSelector(job, !part.isEmpty(), Selector.parse(text))));
+        .forEach(query ->
+            jobMatchers(query).forEach(job -> parts.putIfAbsent(job, partMatchers(query))));
+    parts.forEach((job, part) ->
+        matchers.computeIfAbsent(
+            "{" + job + part + "}",
+            text -> new JobSelector(job, !part.isEmpty(), Selector.parse(text))));
     return matchers;
   }
 
@@ -240,9 +235,8 @@ final class WrittenFileReader {
     WrittenQuery written = file.written().get(query.text());
     List<LabelMatcher> where = written == null ? List.of() : written.where();
     return where.stream()
-        .filter(
-            matcher ->
-                SharedJobs.selectsParts(matcher.label()) || partLabels.contains(matcher.label()))
+        .filter(matcher ->
+            SharedJobs.selectsParts(matcher.label()) || partLabels.contains(matcher.label()))
         .filter(matcher -> !site.where().containsKey(matcher.label()))
         .map(matcher -> "," + matcher)
         .collect(Collectors.joining());

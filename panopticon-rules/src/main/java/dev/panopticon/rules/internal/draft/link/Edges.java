@@ -248,12 +248,11 @@ final class Edges {
       found.values().stream()
           .flatMap(List::stream)
           .filter(one -> !isOpen || !one.isApplication())
-          .forEach(
-              one ->
-                  add(
-                      probe,
-                      one,
-                      new Edge(Impact.maybe(), "has the name or host of a probed address")));
+          .forEach(one ->
+              add(
+                  probe,
+                  one,
+                  new Edge(Impact.maybe(), "has the name or host of a probed address")));
     }
   }
 

@@ -16,11 +16,10 @@ public final class Link {
   public static List<List<Part>> servicesBesideStores(Draft draft) {
     return new StackLabel(draft)
         .groupsWithStores().stream()
-            .map(
-                group ->
-                    group.stream()
-                        .filter(one -> one.isApplication() && !StackChoice.isTool(one.id()))
-                        .toList())
+            .map(group ->
+                group.stream()
+                    .filter(one -> one.isApplication() && !StackChoice.isTool(one.id()))
+                    .toList())
             .toList();
   }
 

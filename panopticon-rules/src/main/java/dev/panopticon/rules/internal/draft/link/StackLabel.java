@@ -175,11 +175,8 @@ final class StackLabel {
   private Set<String> values(String name, List<Job> jobs) {
     return site.targets(jobs).stream()
         .map(target -> target.labels().value(name))
-        .map(
-            value ->
-                value.isEmpty()
-                    ? StackChoice.DEFAULT
-                    : value.replaceAll("[^\\p{L}\\p{N}_.-]+", "-"))
+        .map(value ->
+            value.isEmpty() ? StackChoice.DEFAULT : value.replaceAll("[^\\p{L}\\p{N}_.-]+", "-"))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 

@@ -22,16 +22,14 @@ final class EndedServices {
   private EndedServices() {}
 
   static Draft add(ServerQueries server, Draft draft) {
-    return draft.map(
-        part -> {
-          List<String> ended =
-              part.declares(DockerQuestions.ENDED) ? find(server, part) : List.of();
-          return ended.isEmpty()
-              ? part
-              : part.withParameter(
-                  DockerQuestions.ENDED,
-                  Value.list(ended).because("these had ended; remove any that should run"));
-        });
+    return draft.map(part -> {
+      List<String> ended = part.declares(DockerQuestions.ENDED) ? find(server, part) : List.of();
+      return ended.isEmpty()
+          ? part
+          : part.withParameter(
+              DockerQuestions.ENDED,
+              Value.list(ended).because("these had ended; remove any that should run"));
+    });
   }
 
   private static List<String> find(ServerQueries server, Part part) {
@@ -47,17 +45,14 @@ final class EndedServices {
     Map<String, Boolean> haveEnded = new TreeMap<>();
     questions
         .past()
-        .forEach(
-            (age, query) -> {
-              for (Sample old : server.tryToAsk(query.text()).orElse(List.of())) {
-                DockerService.of(old.labels())
-                    .filter(one -> one.hasUsableName() && one.form().minAge().equals(age))
-                    .ifPresent(
-                        one ->
-                            haveEnded.merge(
-                                one.path(), hasEnded(old, lastSights), Boolean::logicalAnd));
-              }
-            });
+        .forEach((age, query) -> {
+          for (Sample old : server.tryToAsk(query.text()).orElse(List.of())) {
+            DockerService.of(old.labels())
+                .filter(one -> one.hasUsableName() && one.form().minAge().equals(age))
+                .ifPresent(one ->
+                    haveEnded.merge(one.path(), hasEnded(old, lastSights), Boolean::logicalAnd));
+          }
+        });
     recent.get().stream()
         .filter(one -> !hasEnded(one, lastSights))
         .flatMap(one -> DockerService.of(one.labels()).stream())

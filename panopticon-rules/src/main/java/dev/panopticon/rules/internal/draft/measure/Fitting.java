@@ -66,18 +66,17 @@ public final class Fitting {
     LatencyLimits limits = LatencyLimits.measure(server, draft, loaded);
     Draft fitted =
         draft
-            .map(
-                one -> {
-                  Map<String, Value> reasons =
-                      draft
-                          .componentOf(one, loaded)
-                          .map(Component::id)
-                          .map(unseen::get)
-                          .orElse(Map.of());
-                  return draft.follows(one)
-                      ? switchedOff(limits.apply(one), reasons)
-                      : without(limits.apply(one), reasons);
-                })
+            .map(one -> {
+              Map<String, Value> reasons =
+                  draft
+                      .componentOf(one, loaded)
+                      .map(Component::id)
+                      .map(unseen::get)
+                      .orElse(Map.of());
+              return draft.follows(one)
+                  ? switchedOff(limits.apply(one), reasons)
+                  : without(limits.apply(one), reasons);
+            })
             .withRemarks(
                 draft
                     .remarks()
@@ -88,10 +87,9 @@ public final class Fitting {
       Following all = draft.following().get();
       List<Following.Sidecar> sidecars =
           all.sidecars().stream()
-              .map(
-                  one ->
-                      new Following.Sidecar(
-                          switchedOff(one.part(), one.ownOf(unseen, loaded)), one.workload()))
+              .map(one ->
+                  new Following.Sidecar(
+                      switchedOff(one.part(), one.ownOf(unseen, loaded)), one.workload()))
               .toList();
       fitted =
           fitted.withFollowing(
@@ -225,24 +223,22 @@ public final class Fitting {
     Map<String, String> before = Part.checkIds(packs);
     List<Pack> kept =
         packs.stream()
-            .filter(
-                pack ->
-                    pack.equals(packs.get(0))
-                        || before.entrySet().stream()
-                            .filter(check -> check.getKey().startsWith(pack.name() + "/"))
-                            .anyMatch(check -> !reasons.containsKey(check.getValue())))
+            .filter(pack ->
+                pack.equals(packs.get(0))
+                    || before.entrySet().stream()
+                        .filter(check -> check.getKey().startsWith(pack.name() + "/"))
+                        .anyMatch(check -> !reasons.containsKey(check.getValue())))
             .toList();
     Map<String, Value> left = new LinkedHashMap<>(reasons);
     left.keySet().removeAll(Set.copyOf(before.values()));
     // A check that was renamed may get its own id back if another pack is left out.
     Part.checkIds(kept)
-        .forEach(
-            (origin, check) -> {
-              Value why = reasons.get(before.getOrDefault(origin, check));
-              if (why != null) {
-                left.put(check, why);
-              }
-            });
+        .forEach((origin, check) -> {
+          Value why = reasons.get(before.getOrDefault(origin, check));
+          if (why != null) {
+            left.put(check, why);
+          }
+        });
     Map<String, Map<String, Value>> changed = new LinkedHashMap<>(part.settings().checks());
     changed
         .keySet()

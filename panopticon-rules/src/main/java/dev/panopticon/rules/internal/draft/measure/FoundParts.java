@@ -39,14 +39,13 @@ public final class FoundParts {
     for (Part part : draft.parts()) {
       following
           .member(part, loaded)
-          .ifPresent(
-              member -> {
-                if (following.isRated(part, loaded, draft.site())) {
-                  unfound.put(part.id(), missing(part, member, draft));
-                } else {
-                  kept.remove(part.id());
-                }
-              });
+          .ifPresent(member -> {
+            if (following.isRated(part, loaded, draft.site())) {
+              unfound.put(part.id(), missing(part, member, draft));
+            } else {
+              kept.remove(part.id());
+            }
+          });
     }
     return draft.withFollowing(
         new Following(kept, following.sidecars(), unfound, following.disabled()));

@@ -29,19 +29,16 @@ final class GatewayLimits {
     Map<String, List<Sample>> gaps =
         server.askAll(
             draft.site().jobs().stream().filter(Job::usesGateway).map(GatewayLimits::gap).toList());
-    return draft.map(
-        part ->
-            part.job().usesGateway()
-                ? part.withPack(
-                    draft.site(),
-                    "pushgateway-job",
-                    one ->
-                        one.withParameter(
-                            "push_max_age",
-                            limit(
-                                gaps.getOrDefault(gap(part.job()), List.of()).stream()
-                                    .findFirst())))
-                : part);
+    return draft.map(part ->
+        part.job().usesGateway()
+            ? part.withPack(
+                draft.site(),
+                "pushgateway-job",
+                one ->
+                    one.withParameter(
+                        "push_max_age",
+                        limit(gaps.getOrDefault(gap(part.job()), List.of()).stream().findFirst())))
+            : part);
   }
 
   private static String gap(Job job) {

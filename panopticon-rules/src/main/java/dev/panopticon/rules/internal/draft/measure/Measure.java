@@ -30,9 +30,8 @@ public final class Measure {
    */
   public static Set<String> busy(ServerQueries server, Site site, List<List<Part>> groups) {
     return groups.stream()
-        .flatMap(
-            group ->
-                group.stream().filter(one -> isBusy(server, site, one.job())).findFirst().stream())
+        .flatMap(group ->
+            group.stream().filter(one -> isBusy(server, site, one.job())).findFirst().stream())
         .map(Part::id)
         .collect(Collectors.toSet());
   }

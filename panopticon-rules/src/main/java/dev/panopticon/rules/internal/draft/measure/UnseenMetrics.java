@@ -146,11 +146,10 @@ final class UnseenMetrics {
       return Stream.empty();
     }
     return inputs.stream()
-        .filter(
-            input ->
-                input.alternatives().size() == 1
-                    && RatedInputs.isInValue(input, check)
-                    && isEmpty(input))
+        .filter(input ->
+            input.alternatives().size() == 1
+                && RatedInputs.isInValue(input, check)
+                && isEmpty(input))
         .map(input -> Sign.metric(input.alternatives().get(0).text()));
   }
 
@@ -290,12 +289,11 @@ final class UnseenMetrics {
   /** Returns the ids of the components that keep all their checks because an answer is missing. */
   static List<String> unanswered(Cluster cluster, Snapshot snapshot) {
     return cluster.components().stream()
-        .filter(
-            component ->
-                component.checks().stream()
-                    .flatMap(check -> check.queries().stream())
-                    .map(snapshot::answer)
-                    .anyMatch(UnseenMetrics::isMissing))
+        .filter(component ->
+            component.checks().stream()
+                .flatMap(check -> check.queries().stream())
+                .map(snapshot::answer)
+                .anyMatch(UnseenMetrics::isMissing))
         .map(Component::id)
         .toList();
   }

@@ -71,10 +71,8 @@ public final class OtherSigns {
    * Cluster. They stand for the plain pack, after which they are named.
    */
   public Map<String, String> shared() {
-    return queries(
-        (pack, metric) ->
-            metric.startsWith(pack.name() + "_")
-                && readers.getOrDefault(metric, Set.of()).size() > 1);
+    return queries((pack, metric) ->
+        metric.startsWith(pack.name() + "_") && readers.getOrDefault(metric, Set.of()).size() > 1);
   }
 
   private Map<String, String> queries(BiPredicate<Pack, String> counts) {
@@ -93,13 +91,12 @@ public final class OtherSigns {
       }
     }
     Map<String, String> queries = new TreeMap<>();
-    signs.forEach(
-        (selector, own) -> {
-          // An exporter whose connection no pack rates is another one, such as haproxy_exporter.
-          String connection = selector.replaceFirst("(?s)[^a-zA-Z].*", "") + CONNECTION;
-          String any = String.join(" or ", own);
-          queries.put(selector, readers.containsKey(connection) ? any : unless(any, connection));
-        });
+    signs.forEach((selector, own) -> {
+      // An exporter whose connection no pack rates is another one, such as haproxy_exporter.
+      String connection = selector.replaceFirst("(?s)[^a-zA-Z].*", "") + CONNECTION;
+      String any = String.join(" or ", own);
+      queries.put(selector, readers.containsKey(connection) ? any : unless(any, connection));
+    });
     return queries;
   }
 
@@ -138,12 +135,11 @@ public final class OtherSigns {
         .filter(one -> !one.equals(name) && !one.equals(prefix + "up"))
         .filter(one -> !(name.endsWith(CONNECTION) && one.endsWith("_total")))
         // Matchers tell the system from others that have the same metrics.
-        .map(
-            one ->
-                selector.matchers().isEmpty()
-                    ? one
-                    : withSameLabels(selector, usual)
-                        .reduce(one + absentLabels(selector), OtherSigns::unless));
+        .map(one ->
+            selector.matchers().isEmpty()
+                ? one
+                : withSameLabels(selector, usual)
+                    .reduce(one + absentLabels(selector), OtherSigns::unless));
   }
 
   /** Any of these metrics shows another program if its labels differ, as in a sidecar of Istio. */

@@ -63,25 +63,24 @@ final class PackReader {
 
   private static Optional<Pack> read(String name, Problems problems) {
     return Extensions.ofPack("classpath:" + name, problems)
-        .map(
-            file ->
-                new Pack(
-                    of(name, file),
-                    List.copyOf(file.section("checks").keys()),
-                    checksWith(file, keys -> names(keys, "by").equals(List.of("instance"))),
-                    impacts(file),
-                    InitHints.read(file, problems),
-                    file.get("checks").filter(PackReader::selectsJob).isPresent(),
-                    !checksWith(file, keys -> keys.get("failed").isPresent()).isEmpty(),
-                    !checksWith(file, keys -> keys.text("exporter").equals("scrape")).isEmpty(),
-                    selectors(file, "requests", "requests"),
-                    List.copyOf(selectors(file, "latency", "durations").keySet()),
-                    file.section("each").text("label"),
-                    file.get("calls").isPresent(),
-                    file.section("backends").text("found-by"),
-                    names(file.section("backends"), "by"),
-                    listDefaults(file.section("parameters")),
-                    metrics(file.section("checks"))))
+        .map(file ->
+            new Pack(
+                of(name, file),
+                List.copyOf(file.section("checks").keys()),
+                checksWith(file, keys -> names(keys, "by").equals(List.of("instance"))),
+                impacts(file),
+                InitHints.read(file, problems),
+                file.get("checks").filter(PackReader::selectsJob).isPresent(),
+                !checksWith(file, keys -> keys.get("failed").isPresent()).isEmpty(),
+                !checksWith(file, keys -> keys.text("exporter").equals("scrape")).isEmpty(),
+                selectors(file, "requests", "requests"),
+                List.copyOf(selectors(file, "latency", "durations").keySet()),
+                file.section("each").text("label"),
+                file.get("calls").isPresent(),
+                file.section("backends").text("found-by"),
+                names(file.section("backends"), "by"),
+                listDefaults(file.section("parameters")),
+                metrics(file.section("checks"))))
         .filter(pack -> !problems.hasErrors());
   }
 
@@ -119,10 +118,9 @@ final class PackReader {
     List<PromqlExpression.Selector> selectors =
         checks.keys().stream()
             .map(checks::section)
-            .flatMap(
-                check ->
-                    Stream.of("query", "queries", "requests")
-                        .flatMap(key -> names(check, key).stream()))
+            .flatMap(check ->
+                Stream.of("query", "queries", "requests")
+                    .flatMap(key -> names(check, key).stream()))
             .flatMap(query -> QueryFacts.of(query).selectors().stream())
             .toList();
     for (PromqlExpression.Selector selector : selectors) {

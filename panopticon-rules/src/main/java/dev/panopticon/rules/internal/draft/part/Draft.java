@@ -51,12 +51,11 @@ public record Draft(
     return withParts(parts.stream().map(change).toList())
         .withFamilies(
             families.stream()
-                .map(
-                    one ->
-                        new FamilyPart(
-                            one.template(),
-                            one.members(),
-                            one.replaced().stream().map(change).toList()))
+                .map(one ->
+                    new FamilyPart(
+                        one.template(),
+                        one.members(),
+                        one.replaced().stream().map(change).toList()))
                 .toList());
   }
 

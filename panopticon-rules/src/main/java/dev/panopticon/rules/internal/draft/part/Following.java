@@ -50,12 +50,11 @@ public record Following(
       component(cluster)
           .map(one -> byComponent.get(one.id()))
           .orElse(Map.of())
-          .forEach(
-              (check, value) -> {
-                if (check.startsWith(prefix)) {
-                  own.put(check.substring(prefix.length()), value);
-                }
-              });
+          .forEach((check, value) -> {
+            if (check.startsWith(prefix)) {
+              own.put(check.substring(prefix.length()), value);
+            }
+          });
       return own;
     }
 
@@ -66,12 +65,11 @@ public record Following(
               .flatMap(one -> QueryFacts.of(one).metrics().stream())
               .toList();
       return component(cluster)
-          .filter(
-              member ->
-                  member.checks().stream()
-                      .flatMap(check -> check.queries().stream())
-                      .flatMap(query -> QueryFacts.of(query.text()).metrics().stream())
-                      .noneMatch(metrics::contains))
+          .filter(member ->
+              member.checks().stream()
+                  .flatMap(check -> check.queries().stream())
+                  .flatMap(query -> QueryFacts.of(query.text()).metrics().stream())
+                  .noneMatch(metrics::contains))
           .isPresent();
     }
   }
@@ -108,17 +106,15 @@ public record Following(
     }
     return checks.stream()
             .map(Check::id)
-            .anyMatch(
-                id ->
-                    part.packs().get(0).checks().contains(id)
-                        && !List.of("up", "restarts", "callers").contains(id))
+            .anyMatch(id ->
+                part.packs().get(0).checks().contains(id)
+                    && !List.of("up", "restarts", "callers").contains(id))
         && counters(part, site)
-            .allMatch(
-                metric ->
-                    checks.stream()
-                        .filter(check -> !check.id().equals("callers"))
-                        .flatMap(check -> check.queries().stream())
-                        .anyMatch(query -> QueryFacts.of(query.text()).readsNameWith(metric)));
+            .allMatch(metric ->
+                checks.stream()
+                    .filter(check -> !check.id().equals("callers"))
+                    .flatMap(check -> check.queries().stream())
+                    .anyMatch(query -> QueryFacts.of(query.text()).readsNameWith(metric)));
   }
 
   /** Returns the counters that a part reads: those in its parameters, and those in its packs. */

@@ -77,9 +77,8 @@ public record Templates(List<Part> templates, List<Part> entries) {
     entries.removeIf(one -> one.settings().equals(Settings.NONE) && one.links().equals(Links.NONE));
     following
         .disabled()
-        .forEach(
-            (check, why) ->
-                templates.replaceAll(one -> one.withCheck(check, Map.of("enabled", why))));
+        .forEach((check, why) ->
+            templates.replaceAll(one -> one.withCheck(check, Map.of("enabled", why))));
     return new Templates(templates, entries);
   }
 
@@ -133,12 +132,11 @@ public record Templates(List<Part> templates, List<Part> entries) {
     String name =
         first
             .counter()
-            .map(
-                one ->
-                    Ids.of(
-                        one.metric()
-                            .name()
-                            .replaceFirst("(_duration)?(_(milli)?seconds)?_(total|count)$", "")))
+            .map(one ->
+                Ids.of(
+                    one.metric()
+                        .name()
+                        .replaceFirst("(_duration)?(_(milli)?seconds)?_(total|count)$", "")))
             .orElse(base.id());
     List<Job> jobs =
         Stream.concat(Stream.of(first), alike.stream()).map(Part::job).distinct().toList();

@@ -54,11 +54,10 @@ public final class DraftSummary {
     }
     draft
         .following()
-        .ifPresent(
-            any ->
-                lines.add(
-                    "workloads: Kubernetes lists %d; new, renamed and removed ones need no edit"
-                        .formatted(site.workloads().size())));
+        .ifPresent(any ->
+            lines.add(
+                "workloads: Kubernetes lists %d; new, renamed and removed ones need no edit"
+                    .formatted(site.workloads().size())));
     lines.addAll(draft.remarks().notes());
     addList(
         lines,
@@ -84,9 +83,8 @@ public final class DraftSummary {
         .remarks()
         .omissions()
         .forEach((job, why) -> byReason.computeIfAbsent(why, key -> new ArrayList<>()).add(job));
-    byReason.forEach(
-        (why, jobs) ->
-            lines.add("left out: %s; %s".formatted(Text.list(jobs, MAX_UNFINISHED), why)));
+    byReason.forEach((why, jobs) ->
+        lines.add("left out: %s; %s".formatted(Text.list(jobs, MAX_UNFINISHED), why)));
     addList(lines, "switched off, as the server lacks their metrics", draft.remarks().disabled());
     addList(
         lines, "nothing to measure, as the server lacks their metrics", draft.remarks().blind());
@@ -191,11 +189,10 @@ public final class DraftSummary {
 
   private String counterOf(Part part) {
     return part.counter()
-        .map(
-            one ->
-                " with "
-                    + one.metric().name()
-                    + (one.fit() == ServiceCounter.Fit.GUESS ? " and a guess at its failures" : ""))
+        .map(one ->
+            " with "
+                + one.metric().name()
+                + (one.fit() == ServiceCounter.Fit.GUESS ? " and a guess at its failures" : ""))
         .orElse("");
   }
 

@@ -62,14 +62,14 @@ public final class DraftText {
       "# test-namespaces: [staging, pr-*]   # their faults are only warnings\n";
   private static final String TEMPLATES =
       """
-    # Each deployment and stateful set becomes a component by itself, with the template that fits its metrics and its
-    # namespace as its stack. To say more about one, use its name: `cart: { depends-on: { postgres: hard } }`.
-    """;
+      # Each deployment and stateful set becomes a component by itself, with the template that fits its metrics and its
+      # namespace as its stack. To say more about one, use its name: `cart: { depends-on: { postgres: hard } }`.
+      """;
   private static final String DOCKER =
       """
-    # Each service of Compose or Swarm becomes a component by itself, with its project as its stack. To retire one that
-    # you have removed, use its name: `adminer: { enabled: false }`. For Kubernetes, there is classpath:workload.yaml.
-    """;
+      # Each service of Compose or Swarm becomes a component by itself, with its project as its stack. To retire one that
+      # you have removed, use its name: `adminer: { enabled: false }`. For Kubernetes, there is classpath:workload.yaml.
+      """;
   private static final String NEVER_UP =
       "# enabled: false   # it was never up, and this line ignores it; once it works, make sure that it has a `stack`";
 
@@ -268,12 +268,10 @@ public final class DraftText {
       part.packs()
           .get(0)
           .parameters()
-          .forEach(
-              one ->
-                  with.computeIfPresent(
-                      one.name(),
-                      (name, value) ->
-                          ValueText.line(value).equals(one.byDefault()) ? null : value));
+          .forEach(one ->
+              with.computeIfPresent(
+                  one.name(),
+                  (name, value) -> ValueText.line(value).equals(one.byDefault()) ? null : value));
       Size size = part.size();
       if (size.rule() == Size.Rule.AT_LEAST && size.parameters().isEmpty() && size.number() == 1) {
         keys.remove("voters");

@@ -104,40 +104,36 @@ public final class FleetText {
             .byCluster();
     List<Single> labelled =
         sound.entrySet().stream()
-            .map(
-                one ->
-                    Objects.requireNonNull(files.get(one.getKey())).withComponents(one.getValue()))
+            .map(one ->
+                Objects.requireNonNull(files.get(one.getKey())).withComponents(one.getValue()))
             .toList();
     Single model = model(labelled);
     Map<String, Block> settings = model.settings();
     Map<String, Block> components = shared(model, labelled);
     StringBuilder text = new StringBuilder();
-    settings.forEach(
-        (key, block) ->
-            text.append(block.text()).append(key.equals("cluster") ? selection(label, where) : ""));
+    settings.forEach((key, block) ->
+        text.append(block.text()).append(key.equals("cluster") ? selection(label, where) : ""));
     components.values().forEach(block -> text.append(block.text()));
     text.append(components.isEmpty() ? PRESENCE.indent(2) : "").append(CLUSTERS);
-    files.forEach(
-        (value, own) -> {
-          StringBuilder keys = new StringBuilder(differing(own.settings(), settings));
-          settings.keySet().stream()
-              .filter(key -> !own.settings().containsKey(key))
-              .forEach(key -> keys.append(key).append(": ~\n"));
-          String parts =
-              differing(replacing(own.components(), components), components)
-                  + lacking(own, components);
-          keys.append(
-              parts.isEmpty()
-                  ? ""
-                  : COMPONENTS
-                      + ":\n"
-                      + advice(own, sound.getOrDefault(value, own.components()))
-                      + parts);
-          text.append("  ")
-              .append(YamlValues.name(value))
-              .append(keys.isEmpty() ? ": {}\n" : ":\n")
-              .append((keys + own.omissions()).indent(4));
-        });
+    files.forEach((value, own) -> {
+      StringBuilder keys = new StringBuilder(differing(own.settings(), settings));
+      settings.keySet().stream()
+          .filter(key -> !own.settings().containsKey(key))
+          .forEach(key -> keys.append(key).append(": ~\n"));
+      String parts =
+          differing(replacing(own.components(), components), components) + lacking(own, components);
+      keys.append(
+          parts.isEmpty()
+              ? ""
+              : COMPONENTS
+                  + ":\n"
+                  + advice(own, sound.getOrDefault(value, own.components()))
+                  + parts);
+      text.append("  ")
+          .append(YamlValues.name(value))
+          .append(keys.isEmpty() ? ": {}\n" : ":\n")
+          .append((keys + own.omissions()).indent(4));
+    });
     return text.toString();
   }
 
@@ -180,19 +176,15 @@ public final class FleetText {
     Map<String, Block> usual = new LinkedHashMap<>(cluster.components());
     usual
         .keySet()
-        .removeIf(
-            id ->
-                2 * all.stream().filter(one -> one.components().containsKey(id)).count()
-                    < all.size());
+        .removeIf(id ->
+            2 * all.stream().filter(one -> one.components().containsKey(id)).count() < all.size());
     // An entry would add to a change of one workload, instead of replacing it.
     usual
         .entrySet()
-        .removeIf(
-            one ->
-                !one.getValue().isWhole()
-                    && !all.stream()
-                        .allMatch(
-                            own -> one.getValue().isLike(own.components().get(one.getKey()))));
+        .removeIf(one ->
+            !one.getValue().isWhole()
+                && !all.stream()
+                    .allMatch(own -> one.getValue().isLike(own.components().get(one.getKey()))));
     return usual;
   }
 
@@ -298,11 +290,9 @@ public final class FleetText {
     if (depth == path.size()) {
       // A system that the cluster has gained replaces the line that says it has none.
       map.stream()
-          .filter(
-              one ->
-                  one.value().isNull()
-                      && components.stream()
-                          .anyMatch(line -> line.startsWith("  " + one.name() + ":")))
+          .filter(one ->
+              one.value().isNull()
+                  && components.stream().anyMatch(line -> line.startsWith("  " + one.name() + ":")))
           .map(one -> one.key().place().line() - 1)
           .sorted(Comparator.reverseOrder())
           .forEach(index -> lines.remove((int) index));

@@ -93,12 +93,10 @@ final class SoundComponents {
 
   private void replaceFaulty(String id, Map<String, Map<String, Block>> all) {
     NavigableMap<Rating, List<String>> byFault = new TreeMap<>();
-    clusters.forEach(
-        (value, one) ->
-            fault(one, id)
-                .ifPresent(
-                    fault ->
-                        byFault.computeIfAbsent(fault, first -> new ArrayList<>()).add(value)));
+    clusters.forEach((value, one) ->
+        fault(one, id)
+            .ifPresent(
+                fault -> byFault.computeIfAbsent(fault, first -> new ArrayList<>()).add(value)));
     if (byFault.size() < 2) {
       return;
     }
@@ -125,10 +123,9 @@ final class SoundComponents {
   /** The result is empty if the cluster has neither the component nor any of its jobs. */
   private Optional<Rating> fault(Surveyed cluster, String id) {
     return Optional.ofNullable(cluster.byId().get(id))
-        .or(
-            () ->
-                jobs.getOrDefault(id, Set.of()).stream()
-                    .flatMap(job -> Stream.ofNullable(cluster.byJob().get(job)))
-                    .reduce(Rating::worst));
+        .or(() ->
+            jobs.getOrDefault(id, Set.of()).stream()
+                .flatMap(job -> Stream.ofNullable(cluster.byJob().get(job)))
+                .reduce(Rating::worst));
   }
 }

@@ -65,9 +65,8 @@ public record Applications(
    */
   public Applications withoutGuesses(Predicate<Job> isExporter) {
     Map<Job, List<ServiceCounter>> existing = new HashMap<>(countersByJob);
-    existing.replaceAll(
-        (job, all) ->
-            all.stream().filter(one -> one.fit() != Fit.GUESS || !isExporter.test(job)).toList());
+    existing.replaceAll((job, all) ->
+        all.stream().filter(one -> one.fit() != Fit.GUESS || !isExporter.test(job)).toList());
     return new Applications(shapes, pack, metricsByJob, existing);
   }
 
@@ -85,12 +84,11 @@ public record Applications(
   public Optional<String> siteLabel(ServiceCounter counter) {
     Metric metric = counter.metric();
     return shapes.filter(any -> counter.protocol().equals(Optional.of(Protocol.HTTP))).stream()
-        .flatMap(
-            all ->
-                Stream.concat(
-                    all.list("site-labels").stream(),
-                    all.list("site-labels-of-logs").stream()
-                        .filter(any -> all.matches("logs", metric.name()))))
+        .flatMap(all ->
+            Stream.concat(
+                all.list("site-labels").stream(),
+                all.list("site-labels-of-logs").stream()
+                    .filter(any -> all.matches("logs", metric.name()))))
         .filter(metric.labels()::contains)
         .findFirst();
   }

@@ -50,12 +50,11 @@ public record PackMatches(
 
   PackMatches with(PackMatches other, List<Job> added) {
     Map<String, Set<Job>> all = new HashMap<>(found);
-    other.found.forEach(
-        (selector, jobs) -> {
-          Set<Job> both = new TreeSet<>(jobs(selector));
-          jobs.stream().filter(added::contains).forEach(both::add);
-          all.put(selector, both);
-        });
+    other.found.forEach((selector, jobs) -> {
+      Set<Job> both = new TreeSet<>(jobs(selector));
+      jobs.stream().filter(added::contains).forEach(both::add);
+      all.put(selector, both);
+    });
     return new PackMatches(all, knownFromThePast, leftOut);
   }
 }

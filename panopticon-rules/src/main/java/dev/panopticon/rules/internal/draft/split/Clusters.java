@@ -134,11 +134,10 @@ public final class Clusters {
     boolean fits =
         groups.stream().filter(group -> size(group) > 0).count() > 1
             && groups.stream()
-                .allMatch(
-                    group ->
-                        size(group) == 0
-                            ? with(group, Standing.FOLLOWING).isEmpty()
-                            : TiedTargets.targets(group).size() >= size(group));
+                .allMatch(group ->
+                    size(group) == 0
+                        ? with(group, Standing.FOLLOWING).isEmpty()
+                        : TiedTargets.targets(group).size() >= size(group));
     return fits ? Optional.of(groups) : Optional.empty();
   }
 

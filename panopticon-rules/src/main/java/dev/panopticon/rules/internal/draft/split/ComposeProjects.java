@@ -67,14 +67,13 @@ public final class ComposeProjects {
     }
     List<Target> split = new ArrayList<>();
     new TreeMap<>(parts)
-        .forEach(
-            (name, own) -> {
-              Job part =
-                  job.selecting(
-                      job.name() + "-" + name,
-                      Map.of("instance", Target.values(own, Target::instance)));
-              own.forEach(one -> split.add(one.in(part)));
-            });
+        .forEach((name, own) -> {
+          Job part =
+              job.selecting(
+                  job.name() + "-" + name,
+                  Map.of("instance", Target.values(own, Target::instance)));
+          own.forEach(one -> split.add(one.in(part)));
+        });
     return split;
   }
 

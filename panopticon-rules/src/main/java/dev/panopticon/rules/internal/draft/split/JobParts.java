@@ -50,14 +50,12 @@ final class JobParts {
     List<String> selectors = pack.parameters().stream().map(Parameter::foundBy).toList();
     Set<Job> jobs =
         Target.byJob(all).stream()
-            .filter(
-                own ->
-                    pack.kind() == Kind.SERVICE
-                        ? own.stream()
-                            .allMatch(one -> scrapes.systems(one).isEmpty() && !mayMove(one))
-                        : own.stream()
-                            .map(scrapes::systems)
-                            .anyMatch(found -> !Collections.disjoint(found, selectors)))
+            .filter(own ->
+                pack.kind() == Kind.SERVICE
+                    ? own.stream().allMatch(one -> scrapes.systems(one).isEmpty() && !mayMove(one))
+                    : own.stream()
+                        .map(scrapes::systems)
+                        .anyMatch(found -> !Collections.disjoint(found, selectors)))
             .map(own -> own.get(0).job())
             .collect(Collectors.toSet());
     if (jobs.isEmpty()) {

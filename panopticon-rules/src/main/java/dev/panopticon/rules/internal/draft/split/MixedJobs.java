@@ -37,21 +37,19 @@ record MixedJobs(Scrapes scrapes) {
       return targets;
     }
     Map<String, List<Target>> parts = new TreeMap<>();
-    targets.forEach(
-        one ->
-            parts.computeIfAbsent(name(one, targets, systems), key -> new ArrayList<>()).add(one));
+    targets.forEach(one ->
+        parts.computeIfAbsent(name(one, targets, systems), key -> new ArrayList<>()).add(one));
     if (parts.size() == 1) {
       return targets;
     }
     List<Target> split = new ArrayList<>();
-    parts.forEach(
-        (name, own) -> {
-          Job part =
-              own.get(0)
-                  .job()
-                  .selecting(name, Map.of("instance", Target.values(own, Target::instance)));
-          own.forEach(one -> split.add(one.in(part)));
-        });
+    parts.forEach((name, own) -> {
+      Job part =
+          own.get(0)
+              .job()
+              .selecting(name, Map.of("instance", Target.values(own, Target::instance)));
+      own.forEach(one -> split.add(one.in(part)));
+    });
     return split;
   }
 
@@ -62,10 +60,8 @@ record MixedJobs(Scrapes scrapes) {
     for (Pack pack : scrapes.catalogue().packs()) {
       List<Target> own =
           known.stream()
-              .filter(
-                  one ->
-                      scrapes.isOf(pack, one)
-                          || scrapes.systems(one).contains(pack.hints().single()))
+              .filter(one ->
+                  scrapes.isOf(pack, one) || scrapes.systems(one).contains(pack.hints().single()))
               .toList();
       if (pack.isSystem() && !own.isEmpty()) {
         List<Pack> same =

@@ -56,9 +56,8 @@ final class ProbedPorts {
   private static List<Target> byResolvers(Scrapes scrapes, List<Target> ofJob) {
     List<List<Target>> groups =
         scrapes.resolvers().stream()
-            .map(
-                keys ->
-                    ofJob.stream().filter(one -> keys.contains(Target.key(one.labels()))).toList())
+            .map(keys ->
+                ofJob.stream().filter(one -> keys.contains(Target.key(one.labels()))).toList())
             .filter(scrapes::areResolvers)
             .toList();
     if (groups.isEmpty() || groups.contains(ofJob)) {

@@ -107,9 +107,8 @@ public final class SharedJobs {
     }
     String name = targets.get(0).job().name();
     return flatten(parts).stream()
-        .map(
-            one ->
-                one.in(one.job().part(name + "-" + Coverage.first(labels, one.labels()), Map.of())))
+        .map(one ->
+            one.in(one.job().part(name + "-" + Coverage.first(labels, one.labels()), Map.of())))
         .toList();
   }
 
@@ -158,11 +157,10 @@ public final class SharedJobs {
     List<Set<String>> found =
         parts.stream()
             .filter(part -> part.stream().anyMatch(Target::isUp))
-            .map(
-                part ->
-                    part.stream()
-                        .flatMap(target -> systems.apply(target).stream())
-                        .collect(Collectors.toSet()))
+            .map(part ->
+                part.stream()
+                    .flatMap(target -> systems.apply(target).stream())
+                    .collect(Collectors.toSet()))
             .toList();
     if (found.isEmpty()) {
       return true;

@@ -27,13 +27,11 @@ record SidecarStores(Scrapes scrapes) {
     Optional<Pack> system =
         scrapes.catalogue().packs().stream()
             .filter(pack -> pack.kind() == Kind.STORE || pack.kind() == Kind.PROXY)
-            .filter(
-                pack ->
-                    ofSystem.stream()
-                        .anyMatch(
-                            one ->
-                                scrapes.isOf(pack, one)
-                                    || scrapes.systems(one).contains(pack.hints().single())))
+            .filter(pack ->
+                ofSystem.stream()
+                    .anyMatch(one ->
+                        scrapes.isOf(pack, one)
+                            || scrapes.systems(one).contains(pack.hints().single())))
             .findFirst();
     if (system.isEmpty()
         || others.stream().noneMatch(one -> one.isPod() && pods.contains(one.pod()))) {

@@ -85,14 +85,11 @@ record TiedTargets(List<Target> targets, int size, Standing standing) {
     return size(said) > 0
         ? said
         : said.stream()
-            .map(
-                one ->
-                    one.name().isEmpty() || isName(one.name())
-                        ? one
-                        : new Membership(
-                            one.name() + " on " + target.address().fullName(),
-                            one.peer(),
-                            one.size()))
+            .map(one ->
+                one.name().isEmpty() || isName(one.name())
+                    ? one
+                    : new Membership(
+                        one.name() + " on " + target.address().fullName(), one.peer(), one.size()))
             .toList();
   }
 

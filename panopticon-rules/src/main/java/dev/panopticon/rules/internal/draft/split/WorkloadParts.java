@@ -107,11 +107,10 @@ record WorkloadParts(
     boolean isGeneral =
         (job.name().contains("/") || job.label().equals("kubernetes-pods"))
             && named.stream()
-                .anyMatch(
-                    group ->
-                        systems(group).isEmpty()
-                            && !name(group).contains(monitor)
-                            && !monitor.contains(name(group)));
+                .anyMatch(group ->
+                    systems(group).isEmpty()
+                        && !name(group).contains(monitor)
+                        && !monitor.contains(name(group)));
     return isGeneral || Set.copyOf(namespaces).size() < namespaces.size();
   }
 

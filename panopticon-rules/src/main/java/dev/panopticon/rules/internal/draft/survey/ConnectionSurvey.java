@@ -67,16 +67,14 @@ record ConnectionSurvey(
     candidates.forEach(
         (metric, some) -> some.forEach(job -> connections.merge(job, metric, (one, other) -> "")));
     connections.values().removeIf(String::isEmpty);
-    lists.forEach(
-        (metric, some) ->
-            some.stream()
-                .filter(job -> !connections.containsKey(job))
-                .forEach(
-                    job ->
-                        omissions.put(
-                            "%s of %s".formatted(metric, job.title()),
-                            "a target has several such series, so write a check for those that must"
-                                + " be 1")));
+    lists.forEach((metric, some) ->
+        some.stream()
+            .filter(job -> !connections.containsKey(job))
+            .forEach(job ->
+                omissions.put(
+                    "%s of %s".formatted(metric, job.title()),
+                    "a target has several such series, so write a check for those that must"
+                        + " be 1")));
     return connections;
   }
 
@@ -104,23 +102,21 @@ record ConnectionSurvey(
   private Map<String, Set<Job>> matching(
       Map<String, Set<Job>> candidates, BinaryOperator<String> query) throws RefusalException {
     Map<String, String> queries = new LinkedHashMap<>();
-    candidates.forEach(
-        (metric, jobs) -> {
-          if (!jobs.isEmpty()) {
-            queries.put(metric, query.apply(metric, Job.among(Job.labels(jobs))));
-          }
-        });
+    candidates.forEach((metric, jobs) -> {
+      if (!jobs.isEmpty()) {
+        queries.put(metric, query.apply(metric, Job.among(Job.labels(jobs))));
+      }
+    });
     Map<String, List<Sample>> answers = server.askAll(queries.values());
     Map<String, Set<Job>> matching = new TreeMap<>();
-    queries.forEach(
-        (metric, text) -> {
-          for (Sample sample : answers.getOrDefault(text, List.of())) {
-            inventory
-                .jobOf(sample.labels())
-                .filter(candidates.getOrDefault(metric, Set.of())::contains)
-                .ifPresent(job -> add(matching, metric, job));
-          }
-        });
+    queries.forEach((metric, text) -> {
+      for (Sample sample : answers.getOrDefault(text, List.of())) {
+        inventory
+            .jobOf(sample.labels())
+            .filter(candidates.getOrDefault(metric, Set.of())::contains)
+            .ifPresent(job -> add(matching, metric, job));
+      }
+    });
     return matching;
   }
 

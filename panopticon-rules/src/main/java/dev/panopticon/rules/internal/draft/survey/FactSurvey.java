@@ -85,9 +85,8 @@ record FactSurvey(
     String query =
         Call.METRICS.stream()
             .map(metric -> ParsedQuery.addMatchers(only, metric))
-            .map(
-                series ->
-                    "count by (job, instance, %s) (last_over_time(%s[5m]))".formatted(by, series))
+            .map(series ->
+                "count by (job, instance, %s) (last_over_time(%s[5m]))".formatted(by, series))
             .collect(Collectors.joining(" or "));
     List<Call> calls = new ArrayList<>();
     for (Sample one : server.ask(query)) {

@@ -110,12 +110,11 @@ final class JobSurvey {
   private Set<Job> unknown() {
     Set<Job> unknown = new TreeSet<>(targets.keySet());
     Set<String> ofSingles = catalogue.ofSingles();
-    found.forEach(
-        (selector, jobs) -> {
-          if (!ofSingles.contains(selector)) {
-            unknown.removeAll(jobs);
-          }
-        });
+    found.forEach((selector, jobs) -> {
+      if (!ofSingles.contains(selector)) {
+        unknown.removeAll(jobs);
+      }
+    });
     return unknown;
   }
 

@@ -72,13 +72,12 @@ public final class MetricSearch {
     server.askAll(queries()).values().stream()
         .flatMap(List::stream)
         .distinct()
-        .forEach(
-            one ->
-                inventory
-                    .jobOf(one.labels())
-                    .filter(jobs::contains)
-                    .map(job -> found.computeIfAbsent(job, key -> new ArrayList<>()))
-                    .ifPresent(series -> series.add(one)));
+        .forEach(one ->
+            inventory
+                .jobOf(one.labels())
+                .filter(jobs::contains)
+                .map(job -> found.computeIfAbsent(job, key -> new ArrayList<>()))
+                .ifPresent(series -> series.add(one)));
     found.forEach((job, series) -> metrics.put(job, metrics(job, series)));
     return withTypes(metrics);
   }
@@ -124,14 +123,13 @@ public final class MetricSearch {
   /** Not every server knows the types of its metrics, so their history must show them. */
   private Map<Job, List<Metric>> withTypes(Map<Job, List<Metric>> metrics) throws RefusalException {
     Set<String> doubtful = new TreeSet<>();
-    metrics.forEach(
-        (job, own) ->
-            new CounterFinder(shapes, job.name(), own)
-                .find().stream()
-                    .map(ServiceCounter::metric)
-                    .filter(metric -> !metric.isOfHistogram(own))
-                    .map(Metric::name)
-                    .forEach(doubtful::add));
+    metrics.forEach((job, own) ->
+        new CounterFinder(shapes, job.name(), own)
+            .find().stream()
+                .map(ServiceCounter::metric)
+                .filter(metric -> !metric.isOfHistogram(own))
+                .map(Metric::name)
+                .forEach(doubtful::add));
     List<String> labels =
         metrics.entrySet().stream()
             .filter(own -> own.getValue().stream().map(Metric::name).anyMatch(doubtful::contains))
@@ -143,18 +141,17 @@ public final class MetricSearch {
       falls.putAll(falls(doubtful, labels.stream().skip(from).limit(JOBS_PER_QUERY).toList()));
     }
     Map<Job, List<Metric>> typed = new TreeMap<>();
-    metrics.forEach(
-        (job, own) -> {
-          List<Metric> all = new ArrayList<>();
-          for (Metric metric : own) {
-            Double count = falls.get(List.of(job.label(), metric.name()));
-            boolean isNamedSo = metric.isNamedLikeCounter(own);
-            int maxFalls = isNamedSo ? FALLS_OF_GAUGE - 1 : 1;
-            boolean isCounter = count == null ? isNamedSo : count <= maxFalls;
-            all.add(new Metric(metric.name(), metric.series(), isCounter));
-          }
-          typed.put(job, all);
-        });
+    metrics.forEach((job, own) -> {
+      List<Metric> all = new ArrayList<>();
+      for (Metric metric : own) {
+        Double count = falls.get(List.of(job.label(), metric.name()));
+        boolean isNamedSo = metric.isNamedLikeCounter(own);
+        int maxFalls = isNamedSo ? FALLS_OF_GAUGE - 1 : 1;
+        boolean isCounter = count == null ? isNamedSo : count <= maxFalls;
+        all.add(new Metric(metric.name(), metric.series(), isCounter));
+      }
+      typed.put(job, all);
+    });
     return typed;
   }
 

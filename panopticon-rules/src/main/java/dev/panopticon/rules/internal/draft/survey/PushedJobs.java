@@ -134,16 +134,14 @@ final class PushedJobs {
                     TreeMap::new,
                     Collectors.groupingBy(Found::selector, Collectors.counting())));
     Map<String, List<String>> jobs = new TreeMap<>();
-    instances.forEach(
-        (job, counts) ->
-            counts.entrySet().stream()
-                .max(
-                    Map.Entry.<String, Long>comparingByValue()
-                        .thenComparing(entry -> entry.getKey().matches(Words.STEADY_METRICS))
-                        .thenComparing(Map.Entry.comparingByKey(Comparator.reverseOrder())))
-                .ifPresent(
-                    best ->
-                        jobs.computeIfAbsent(best.getKey(), key -> new ArrayList<>()).add(job)));
+    instances.forEach((job, counts) ->
+        counts.entrySet().stream()
+            .max(
+                Map.Entry.<String, Long>comparingByValue()
+                    .thenComparing(entry -> entry.getKey().matches(Words.STEADY_METRICS))
+                    .thenComparing(Map.Entry.comparingByKey(Comparator.reverseOrder())))
+            .ifPresent(
+                best -> jobs.computeIfAbsent(best.getKey(), key -> new ArrayList<>()).add(job)));
     for (Map.Entry<String, List<String>> entry : jobs.entrySet()) {
       String series = ParsedQuery.addMatchers(Job.among(entry.getValue()), entry.getKey());
       add(

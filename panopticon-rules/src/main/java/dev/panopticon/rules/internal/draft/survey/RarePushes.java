@@ -26,10 +26,9 @@ final class RarePushes {
         server.askAll(jobs.stream().map(RarePushes::query).toList());
     return jobs.stream()
         .filter(job -> !answers.getOrDefault(query(job), List.of()).isEmpty())
-        .map(
-            job ->
-                job.title()
-                    + " pushes too rarely: an instance counts as lost after 3 minutes without a sample, so push every minute")
+        .map(job ->
+            job.title()
+                + " pushes too rarely: an instance counts as lost after 3 minutes without a sample, so push every minute")
         .toList();
   }
 

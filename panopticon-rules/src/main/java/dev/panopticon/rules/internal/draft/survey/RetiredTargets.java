@@ -161,11 +161,10 @@ record RetiredTargets(List<Target> targets) {
   List<Target> markIn(List<Target> all) {
     Set<Labels> retired = targets.stream().map(Target::labels).collect(Collectors.toSet());
     return all.stream()
-        .map(
-            one ->
-                retired.contains(one.labels())
-                    ? new Target(one.job(), one.labels(), one.host(), State.GONE)
-                    : one)
+        .map(one ->
+            retired.contains(one.labels())
+                ? new Target(one.job(), one.labels(), one.host(), State.GONE)
+                : one)
         .toList();
   }
 

@@ -34,10 +34,8 @@ final class Strangers {
         Set<String> own = systems.getOrDefault(Target.key(target.labels()), Set.of());
         own.stream()
             .flatMap(selector -> QueryFacts.of(selector).selectors().stream())
-            .forEach(
-                one ->
-                    prefixes.add(
-                        one.name().map(name -> name.replaceFirst("[_:].*", "")).orElse(".*")));
+            .forEach(one ->
+                prefixes.add(one.name().map(name -> name.replaceFirst("[_:].*", "")).orElse(".*")));
         if (own.isEmpty()) {
           doubtful.add(target.instance());
         }

@@ -110,10 +110,9 @@ public final class Survey {
     List<String> ofProbes = catalogue.ofProbes();
     return targets.stream()
         .filter(one -> one.state() != Target.State.GONE)
-        .filter(
-            one ->
-                !Collections.disjoint(
-                    systems.getOrDefault(Target.key(one.labels()), Set.of()), ofProbes))
+        .filter(one ->
+            !Collections.disjoint(
+                systems.getOrDefault(Target.key(one.labels()), Set.of()), ofProbes))
         .toList();
   }
 
@@ -210,12 +209,9 @@ public final class Survey {
         inventory.withOwners(owners).withBackends(facts.backends()).withCalls(facts.calls()),
         reader.machineLabel(),
         matches,
-        applications.withoutGuesses(
-            job ->
-                !applications.mayBeApplication(job)
-                    || Optional.ofNullable(ofJobs.get(job))
-                        .flatMap(JobFacts::connection)
-                        .isPresent()),
+        applications.withoutGuesses(job ->
+            !applications.mayBeApplication(job)
+                || Optional.ofNullable(ofJobs.get(job)).flatMap(JobFacts::connection).isPresent()),
         ofJobs,
         WorkloadSurvey.facts(server, owners),
         families,

@@ -62,13 +62,13 @@ record TargetReader(ServerQueries server, Optional<String> machineLabel) {
             .map(TargetReader::labels)
             .collect(Collectors.toSet());
     answers.getOrDefault(ended, List.of()).stream()
-        .sorted(Comparator.comparingDouble(Sample::value).thenComparing(one -> one.labels().toString()))
-        .forEach(
-            sample -> {
-              boolean isSilent =
-                  isScraped ? silent.contains(labels(sample)) : sample.value() <= HOUR_SECONDS;
-              all.add(target(presence, sample, isSilent ? State.SILENT : State.GONE));
-            });
+        .sorted(
+            Comparator.comparingDouble(Sample::value).thenComparing(one -> one.labels().toString()))
+        .forEach(sample -> {
+          boolean isSilent =
+              isScraped ? silent.contains(labels(sample)) : sample.value() <= HOUR_SECONDS;
+          all.add(target(presence, sample, isSilent ? State.SILENT : State.GONE));
+        });
     Map<List<String>, Target> distinct = new LinkedHashMap<>();
     all.forEach(target -> distinct.putIfAbsent(target.identity(), target));
     return List.copyOf(distinct.values());

@@ -148,16 +148,15 @@ final class OwnParameters {
 
   void refuseUnknown(Problems problems) {
     Set<String> names = names();
-    with.forEach(
-        (name, entry) -> {
-          if (!names.contains(name)) {
-            problems.add(
-                Code.UNKNOWN_PARAMETER,
-                entry.key().place(),
-                "the included file does not declare the parameter '%s'%s"
-                    .formatted(name, Suggestion.of(name, names)),
-                Suggestion.notes(entry.key().place(), name, names));
-          }
-        });
+    with.forEach((name, entry) -> {
+      if (!names.contains(name)) {
+        problems.add(
+            Code.UNKNOWN_PARAMETER,
+            entry.key().place(),
+            "the included file does not declare the parameter '%s'%s"
+                .formatted(name, Suggestion.of(name, names)),
+            Suggestion.notes(entry.key().place(), name, names));
+      }
+    });
   }
 }

@@ -64,12 +64,11 @@ public record ParameterScope(
   }
 
   ParameterScope with(String name, Object value) {
-    return map(
-        old -> {
-          Map<String, Object> changed = new HashMap<>(old);
-          changed.replace(name, value);
-          return changed;
-        });
+    return map(old -> {
+      Map<String, Object> changed = new HashMap<>(old);
+      changed.replace(name, value);
+      return changed;
+    });
   }
 
   private ParameterScope map(UnaryOperator<Map<String, Object>> change) {
@@ -102,12 +101,11 @@ public record ParameterScope(
    * whatever they contain.
    */
   public ParameterScope replacing(Map<Object, Object> byStandIn) {
-    return map(
-        old -> {
-          Map<String, Object> changed = new HashMap<>(old);
-          changed.replaceAll((name, value) -> byStandIn.getOrDefault(value, value));
-          return changed;
-        });
+    return map(old -> {
+      Map<String, Object> changed = new HashMap<>(old);
+      changed.replaceAll((name, value) -> byStandIn.getOrDefault(value, value));
+      return changed;
+    });
   }
 
   /** Returns these parameters with a change to each string, also within lists. */
@@ -172,16 +170,14 @@ public record ParameterScope(
     Map<String, Object> all = new HashMap<>(values);
     check
         .scalars()
-        .forEach(
-            text ->
-                scope
-                    .at(text.place())
-                    .forEach(
-                        (name, value) -> {
-                          if (text.text().contains(name)) {
-                            all.put(name, value);
-                          }
-                        }));
+        .forEach(text ->
+            scope
+                .at(text.place())
+                .forEach((name, value) -> {
+                  if (text.text().contains(name)) {
+                    all.put(name, value);
+                  }
+                }));
     return all;
   }
 

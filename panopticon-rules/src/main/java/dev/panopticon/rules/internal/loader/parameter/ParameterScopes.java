@@ -194,12 +194,11 @@ public final class ParameterScopes {
     Map<String, Object> declared = own.values(shared, reported);
     Map<String, Object> all = new HashMap<>(ofClusterFile);
     all.putAll(declared);
-    ofClusterFile.forEach(
-        (name, value) -> {
-          if (isRenamed(name, component)) {
-            all.put(name, value);
-          }
-        });
+    ofClusterFile.forEach((name, value) -> {
+      if (isRenamed(name, component)) {
+        all.put(name, value);
+      }
+    });
     return new ParameterScope(
         all,
         declared,
@@ -239,10 +238,8 @@ public final class ParameterScopes {
       return List.of();
     }
     return component.bases().stream()
-        .map(
-            file ->
-                new ParameterScope.Extended(
-                    file, own.within(file, problems).values(shared, problems)))
+        .map(file ->
+            new ParameterScope.Extended(file, own.within(file, problems).values(shared, problems)))
         .toList();
   }
 }

@@ -122,10 +122,8 @@ public final class Parameters {
     Map<String, Object> resolved = new HashMap<>(known);
     for (List<String> cycle : Cycles.find(needs)) {
       refuse(cycle);
-      cycle.forEach(
-          name ->
-              resolved.put(
-                  name, ParameterValues.standIn(Objects.requireNonNull(declared.get(name)))));
+      cycle.forEach(name ->
+          resolved.put(name, ParameterValues.standIn(Objects.requireNonNull(declared.get(name)))));
     }
     Cycles.order(needs).forEach(name -> resolve(name, resolved));
     return resolved;
@@ -164,9 +162,8 @@ public final class Parameters {
     Map<String, Place> places = new HashMap<>();
     declared
         .values()
-        .forEach(
-            parameter ->
-                source(parameter).ifPresent(value -> places.put(parameter.name(), value.place())));
+        .forEach(parameter ->
+            source(parameter).ifPresent(value -> places.put(parameter.name(), value.place())));
     return places;
   }
 

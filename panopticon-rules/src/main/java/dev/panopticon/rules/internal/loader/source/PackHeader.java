@@ -67,11 +67,10 @@ public record PackHeader(
   private static Optional<Set<String>> metrics(Mapping file, String key) {
     return file.section("needs")
         .get(key)
-        .map(
-            list ->
-                list.scalars()
-                    .map(name -> name.text().strip())
-                    .collect(Collectors.toUnmodifiableSet()));
+        .map(list ->
+            list.scalars()
+                .map(name -> name.text().strip())
+                .collect(Collectors.toUnmodifiableSet()));
   }
 
   /** A pack that was copied from the last release without the key must still be rated alike. */

@@ -82,33 +82,29 @@ record RuleDiff(List<RuleChange> changes, List<Verdict> verdicts) {
   /** Returns the differences as a JSON document that ends with a newline. */
   String json() {
     return VisibleText.ofLines(
-        JsonText.print(
-            json -> {
-              JsonText.objects(
-                  json,
-                  "changes",
-                  changes,
-                  change -> {
-                    json.writeStringProperty("path", change.path());
-                    json.writeStringProperty("kind", change.kind().name().toLowerCase(Locale.ROOT));
-                    if (change.kind() == RuleChange.Kind.CHANGED) {
-                      json.writeStringProperty("key", change.key());
-                      change.before().ifPresent(was -> json.writeStringProperty("before", was));
-                      change.after().ifPresent(is -> json.writeStringProperty("after", is));
-                    }
-                  });
-              JsonText.objects(
-                  json,
-                  "verdicts",
-                  verdicts,
-                  verdict -> {
-                    json.writeStringProperty("samples", verdict.samples());
-                    JsonText.objects(
-                        json,
-                        "changes",
-                        verdict.changes(),
-                        changed -> JsonText.change(json, changed));
-                  });
-            }));
+        JsonText.print(json -> {
+          JsonText.objects(
+              json,
+              "changes",
+              changes,
+              change -> {
+                json.writeStringProperty("path", change.path());
+                json.writeStringProperty("kind", change.kind().name().toLowerCase(Locale.ROOT));
+                if (change.kind() == RuleChange.Kind.CHANGED) {
+                  json.writeStringProperty("key", change.key());
+                  change.before().ifPresent(was -> json.writeStringProperty("before", was));
+                  change.after().ifPresent(is -> json.writeStringProperty("after", is));
+                }
+              });
+          JsonText.objects(
+              json,
+              "verdicts",
+              verdicts,
+              verdict -> {
+                json.writeStringProperty("samples", verdict.samples());
+                JsonText.objects(
+                    json, "changes", verdict.changes(), changed -> JsonText.change(json, changed));
+              });
+        }));
   }
 }

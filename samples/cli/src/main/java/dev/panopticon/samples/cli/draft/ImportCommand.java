@@ -124,13 +124,11 @@ public final class ImportCommand implements Callable<Integer> {
     shell.out().flush(); // in a terminal, the report comes last
     imported.report().forEach(line -> shell.err().println(VisibleText.of(line)));
     if (!imported.isEmpty()) {
-      folder.ifPresent(
-          target ->
-              shell
-                  .err()
-                  .printf(
-                      "next: panopticon check %s --prometheus URL%n",
-                      target.resolve("cluster.yaml")));
+      folder.ifPresent(target ->
+          shell
+              .err()
+              .printf(
+                  "next: panopticon check %s --prometheus URL%n", target.resolve("cluster.yaml")));
     }
     return imported.isComplete() ? ExitCode.HEALTHY.number() : ExitCode.WARNING.number();
   }

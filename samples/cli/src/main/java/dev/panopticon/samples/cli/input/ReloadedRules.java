@@ -100,11 +100,10 @@ public final class ReloadedRules implements AutoCloseable {
       compared = clusters;
       ofSource =
           watches.stream()
-              .flatMap(
-                  watch ->
-                      statuses.stream()
-                          .filter(status -> status.cluster().id().equals(watch.cluster().id()))
-                          .flatMap(status -> watch.warnings(status, source).stream()))
+              .flatMap(watch ->
+                  statuses.stream()
+                      .filter(status -> status.cluster().id().equals(watch.cluster().id()))
+                      .flatMap(status -> watch.warnings(status, source).stream()))
               .toList();
     }
   }
@@ -125,12 +124,11 @@ public final class ReloadedRules implements AutoCloseable {
     List<Problem> problems = watches.stream().flatMap(one -> one.problems().stream()).toList();
     return problems.stream()
         .findFirst()
-        .map(
-            first ->
-                "%s in the changed rule files, the previous rules stay in effect: %s"
-                    .formatted(
-                        RuleProblems.count(problems),
-                        ProblemText.print(List.of(first)).lines().findFirst().orElseThrow()));
+        .map(first ->
+            "%s in the changed rule files, the previous rules stay in effect: %s"
+                .formatted(
+                    RuleProblems.count(problems),
+                    ProblemText.print(List.of(first)).lines().findFirst().orElseThrow()));
   }
 
   @Override

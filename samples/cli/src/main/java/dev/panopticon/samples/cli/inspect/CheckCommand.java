@@ -187,13 +187,12 @@ public final class CheckCommand implements Callable<Integer> {
    */
   private static Map<String, String> known(Path clusterFile, Map<String, String> parameters) {
     Map<String, String> known = new LinkedHashMap<>(parameters);
-    parameters.forEach(
-        (name, value) -> {
-          List<Problem> problems = RuleFiles.check(clusterFile, Map.of(name, value));
-          if (problems.stream().anyMatch(one -> one.code() == Code.UNKNOWN_PARAMETER)) {
-            known.remove(name);
-          }
-        });
+    parameters.forEach((name, value) -> {
+      List<Problem> problems = RuleFiles.check(clusterFile, Map.of(name, value));
+      if (problems.stream().anyMatch(one -> one.code() == Code.UNKNOWN_PARAMETER)) {
+        known.remove(name);
+      }
+    });
     return known;
   }
 

@@ -42,9 +42,8 @@ final class PatientHistory implements SampleSource {
 
   /** Returns a warning if any query has had no answer. */
   Optional<String> warning() {
-    return failure.map(
-        cause ->
-            "some earlier samples could not be read (%s), so causes and stalled services may be missing; use a longer --deadline"
-                .formatted(VisibleText.of(cause)));
+    return failure.map(cause ->
+        "some earlier samples could not be read (%s), so causes and stalled services may be missing; use a longer --deadline"
+            .formatted(VisibleText.of(cause)));
   }
 }

@@ -152,12 +152,11 @@ final class AlertSubjects {
   private Optional<AlertSubject> ofUrl(Labels alert) {
     return alert.asMap().values().stream()
         .filter(value -> value.contains("://"))
-        .map(
-            url -> {
-              Labels probe = alert.with("instance", url);
-              Set<String> owners = selecting("instance", probe);
-              return new AlertSubject(url, probe, owners, !owners.isEmpty());
-            })
+        .map(url -> {
+          Labels probe = alert.with("instance", url);
+          Set<String> owners = selecting("instance", probe);
+          return new AlertSubject(url, probe, owners, !owners.isEmpty());
+        })
         .reduce((first, next) -> first.isCertain() ? first : next);
   }
 
@@ -179,12 +178,11 @@ final class AlertSubjects {
     String namespace = labels.value(Conventions.NAMESPACE_LABEL);
     return names(label, labels.value(label))
         .map(name -> Backend.of(Labels.of(Map.of("backend", name))))
-        .map(
-            named ->
-                linker.ofBackend(
-                    named,
-                    namespace.isEmpty() ? Linker.ANY_NAMESPACE : namespace,
-                    id -> has(id, one -> one.allows(others))))
+        .map(named ->
+            linker.ofBackend(
+                named,
+                namespace.isEmpty() ? Linker.ANY_NAMESPACE : namespace,
+                id -> has(id, one -> one.allows(others))))
         .flatMap(decision -> decision.only().stream())
         .limit(1)
         .collect(Collectors.toSet());

@@ -149,11 +149,8 @@ record Comparison(List<Theirs> alerts, List<Ours> incidents, Optional<String> fa
     return covering.stream()
         .flatMap(one -> one.pagedFor(alert, subject.orElseThrow()).stream())
         .min(Comparator.naturalOrder())
-        .map(
-            at ->
-                at.isAfter(alert.from().plus(MAX_PAGE_DELAY))
-                    ? Outcome.PAGED_LATE
-                    : Outcome.COVERED)
+        .map(at ->
+            at.isAfter(alert.from().plus(MAX_PAGE_DELAY)) ? Outcome.PAGED_LATE : Outcome.COVERED)
         .orElse(Outcome.ONLY_WARNED);
   }
 

@@ -31,11 +31,10 @@ final class ComparisonText {
     ComparisonText text = new ComparisonText(comparison);
     comparison
         .failure()
-        .ifPresent(
-            cause ->
-                text.lines.add(
-                    "Your own alerts could not all be read (%s), so it is unknown how many Panopticon would have missed."
-                        .formatted(cause)));
+        .ifPresent(cause ->
+            text.lines.add(
+                "Your own alerts could not all be read (%s), so it is unknown how many Panopticon would have missed."
+                    .formatted(cause)));
     if (!comparison.alerts().isEmpty()) {
       text.missed();
       text.incidents();

@@ -174,10 +174,9 @@ public final class ReplayCommand implements Callable<Integer> {
         Optional.ofNullable(from)
             .map(given -> given.resolve(now))
             .or(() -> test.flatMap(SavedTest::first))
-            .orElseThrow(
-                () ->
-                    new ParameterException(
-                        command().commandLine(), "Missing required option: '--from=MOMENT'"));
+            .orElseThrow(() ->
+                new ParameterException(
+                    command().commandLine(), "Missing required option: '--from=MOMENT'"));
     requireServer();
     Instant last =
         to == null

@@ -155,12 +155,11 @@ final class ReplayedIncident {
     return status.rootCauses().stream()
         .filter(one -> one.id().equals(cause))
         .flatMap(one -> one.takesDown().stream())
-        .filter(
-            id ->
-                status
-                    .component(id)
-                    .filter(one -> one.rating() == Rating.CRITICAL && one.own() != Rating.CRITICAL)
-                    .isPresent())
+        .filter(id ->
+            status
+                .component(id)
+                .filter(one -> one.rating() == Rating.CRITICAL && one.own() != Rating.CRITICAL)
+                .isPresent())
         .map(id -> new Failure.Place(id, "", "", List.of(), "", /* isWorkload= */ false));
   }
 

@@ -49,9 +49,8 @@ final class ReplayedPager {
   private static String advice(List<CheckSetting> settings) {
     List<String> parameters =
         settings.stream()
-            .filter(
-                one ->
-                    !one.parameter().isEmpty() && !Set.of("window", "voters").contains(one.key()))
+            .filter(one ->
+                !one.parameter().isEmpty() && !Set.of("window", "voters").contains(one.key()))
             .map(one -> one.parameter() + ": " + one.value())
             .distinct()
             .toList();

@@ -52,10 +52,9 @@ record TeamAlerts(List<TeamAlert> alerts, Optional<String> failure) {
     String query =
         METRICS.stream()
             .map(metric -> metric + "{alertstate=\"firing\"}")
-            .map(
-                firing ->
-                    "%1$s or max_over_time(%1$s[%2$ss])"
-                        .formatted(firing, Math.max(1, step.toSeconds())))
+            .map(firing ->
+                "%1$s or max_over_time(%1$s[%2$ss])"
+                    .formatted(firing, Math.max(1, step.toSeconds())))
             .collect(
                 Collectors.joining(
                     " or ",
@@ -88,12 +87,11 @@ record TeamAlerts(List<TeamAlert> alerts, Optional<String> failure) {
     List<TeamAlert> own = new ArrayList<>(alerts);
     ClusterScope.of(cluster.queries())
         .labels()
-        .forEach(
-            (label, value) -> {
-              if (ClusterLabels.NAMES.contains(label)) {
-                own.removeIf(alert -> !List.of("", value).contains(alert.labels().value(label)));
-              }
-            });
+        .forEach((label, value) -> {
+          if (ClusterLabels.NAMES.contains(label)) {
+            own.removeIf(alert -> !List.of("", value).contains(alert.labels().value(label)));
+          }
+        });
     return new TeamAlerts(own, failure);
   }
 

@@ -25,10 +25,9 @@ final class TimelineJson {
 
   /** Returns the timeline as a document that ends with a newline. */
   static String print(ReplayedCluster past, Comparison comparison, boolean isQuick) {
-    return JsonText.print(
-        json ->
-            new TimelineJson(json, past.timeline())
-                .timeline(past.rules(), past.pager(), comparison, isQuick));
+    return JsonText.print(json ->
+        new TimelineJson(json, past.timeline())
+            .timeline(past.rules(), past.pager(), comparison, isQuick));
   }
 
   private void timeline(

@@ -127,11 +127,10 @@ public final class StatusCommand implements Callable<Integer> {
     Colours colours = Colours.of(shell);
     String text =
         statuses.stream()
-            .map(
-                one ->
-                    isVerbose
-                        ? StatusText.whole(one, colours)
-                        : StatusText.brief(one, colours, cause -> hint(one, cause)))
+            .map(one ->
+                isVerbose
+                    ? StatusText.whole(one, colours)
+                    : StatusText.brief(one, colours, cause -> hint(one, cause)))
             .collect(Collectors.joining("\n"));
     return StatusText.endingWithVerdict(text, statuses, shell);
   }
@@ -139,11 +138,10 @@ public final class StatusCommand implements Callable<Integer> {
   private Optional<String> hint(ClusterStatus status, RootCause cause) {
     return status
         .component(cause.id())
-        .flatMap(
-            component ->
-                SizeHint.of(
-                    component,
-                    status.scenario().snapshot(),
-                    () -> options.explain(status.cluster().id())));
+        .flatMap(component ->
+            SizeHint.of(
+                component,
+                status.scenario().snapshot(),
+                () -> options.explain(status.cluster().id())));
   }
 }

@@ -133,10 +133,9 @@ public final class StatusOptions {
   private static boolean isEmpty(Snapshot snapshot) {
     return snapshot.isEmpty()
         || snapshot.answers().values().stream()
-            .anyMatch(
-                answer ->
-                    answer instanceof Answer.Failed failed
-                        && failed.trouble() == Answer.Trouble.NO_DATA);
+            .anyMatch(answer ->
+                answer instanceof Answer.Failed failed
+                    && failed.trouble() == Answer.Trouble.NO_DATA);
   }
 
   /** Returns the first cause if all queries of a snapshot failed. */
@@ -175,9 +174,8 @@ public final class StatusOptions {
     List<ClusterStatus> statuses =
         clusters.stream()
             .map(cluster -> cluster.evaluate(snapshot, maintenance))
-            .map(
-                status ->
-                    starts.add(status, feed, Duration.ofNanos(System.nanoTime() - beganNanos)))
+            .map(status ->
+                starts.add(status, feed, Duration.ofNanos(System.nanoTime() - beganNanos)))
             .toList();
     Duration left = feed.deadline().minusNanos(System.nanoTime() - beganNanos);
     if (starts != FaultStarts.IGNORED

@@ -88,22 +88,20 @@ public final class StatusText {
     }
     List<String> lines = new ArrayList<>();
     groups(status)
-        .forEach(
-            (heading, members) -> {
-              lines.add(heading + ": " + tally(members));
-              lines.addAll(table(members, colours, StatusText::role));
-            });
+        .forEach((heading, members) -> {
+          lines.add(heading + ": " + tally(members));
+          lines.addAll(table(members, colours, StatusText::role));
+        });
     return lines;
   }
 
   /** The component for unrated jobs is left out while there are none. */
   private static List<ComponentStatus> listed(ClusterStatus status) {
     return status.components().stream()
-        .filter(
-            one ->
-                one.role() != Role.FINE
-                    || !one.checks().isEmpty()
-                    || !one.component().id().equals(CatchAll.ID))
+        .filter(one ->
+            one.role() != Role.FINE
+                || !one.checks().isEmpty()
+                || !one.component().id().equals(CatchAll.ID))
         .toList();
   }
 

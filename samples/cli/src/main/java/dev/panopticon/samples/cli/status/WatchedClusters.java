@@ -92,10 +92,9 @@ public final class WatchedClusters {
     for (Snapshot own : each) {
       // A query that is empty for a cluster with data has failed for a cluster without any.
       own.answers()
-          .forEach(
-              (query, answer) ->
-                  answers.merge(
-                      query, answer, (one, other) -> one instanceof Answer.Samples ? one : other));
+          .forEach((query, answer) ->
+              answers.merge(
+                  query, answer, (one, other) -> one instanceof Answer.Samples ? one : other));
     }
     return each.get(0).with(answers);
   }

@@ -57,12 +57,10 @@ record WhatIfScenario(List<String> nodes, Map<String, Rating> ratings) {
     return Arrays.stream(Rating.values())
         .filter(rating -> rating.word().equals(word))
         .findFirst()
-        .orElseThrow(
-            () ->
-                CommandException.usage(
-                    "--rating must be healthy, warning, unknown or critical, was '%s'"
-                        .formatted(word),
-                    "For example: --rating consul=critical"));
+        .orElseThrow(() ->
+            CommandException.usage(
+                "--rating must be healthy, warning, unknown or critical, was '%s'".formatted(word),
+                "For example: --rating consul=critical"));
   }
 
   /** Returns whether nothing changes. */
@@ -123,12 +121,11 @@ record WhatIfScenario(List<String> nodes, Map<String, Rating> ratings) {
     List<Change> changes = new ArrayList<>();
     List<String> known = nodes.stream().filter(node -> isKnown(node, status)).toList();
     changes.add(WhatIf.without(known.toArray(String[]::new)));
-    ratings.forEach(
-        (component, rating) -> {
-          if (cluster.component(component).isPresent()) {
-            changes.add(WhatIf.rating(component, rating));
-          }
-        });
+    ratings.forEach((component, rating) -> {
+      if (cluster.component(component).isPresent()) {
+        changes.add(WhatIf.rating(component, rating));
+      }
+    });
     return new WhatIfResult(this, status, status.whatIf(changes.toArray(Change[]::new)));
   }
 

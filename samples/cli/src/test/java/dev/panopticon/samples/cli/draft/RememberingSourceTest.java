@@ -21,13 +21,11 @@ class RememberingSourceTest {
   void fetch_asksAgain_onlyIfAnAnswerIsMissing() {
     List<Collection<Query>> asked = new ArrayList<>();
     SampleSource source =
-        new RememberingSource(
-            queries -> {
-              asked.add(queries);
-              return new Snapshot(
-                  Instant.EPOCH,
-                  Map.of(UP, Answer.of(List.of()), SLOW, Answer.failed("timed out")));
-            });
+        new RememberingSource(queries -> {
+          asked.add(queries);
+          return new Snapshot(
+              Instant.EPOCH, Map.of(UP, Answer.of(List.of()), SLOW, Answer.failed("timed out")));
+        });
 
     assertThat(source.fetch(List.of(UP, SLOW)).answers()).containsOnlyKeys(UP, SLOW);
     assertThat(source.fetch(List.of(UP)).answers()).containsOnlyKeys(UP);

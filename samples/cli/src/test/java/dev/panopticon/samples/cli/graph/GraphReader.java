@@ -87,14 +87,11 @@ final class GraphReader {
 
   private static List<String> mermaidLabel(String label) {
     return Arrays.stream(label.split("<br/>", -1))
-        .map(
-            line ->
-                Pattern.compile("#([0-9]+);")
-                    .matcher(line)
-                    .replaceAll(
-                        found ->
-                            Matcher.quoteReplacement(
-                                Character.toString(Integer.parseInt(found.group(1))))))
+        .map(line ->
+            Pattern.compile("#([0-9]+);")
+                .matcher(line)
+                .replaceAll(found ->
+                    Matcher.quoteReplacement(Character.toString(Integer.parseInt(found.group(1))))))
         .toList();
   }
 

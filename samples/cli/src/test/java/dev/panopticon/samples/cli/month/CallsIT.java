@@ -35,12 +35,11 @@ class CallsIT {
     indexer.hasService = hasService;
 
     ClusterStatus status =
-        after(
-            () -> {
-              indexer.isSelected = isSelected;
-              indexer.isCrashing = true;
-              search.errorShare = 0.5;
-            });
+        after(() -> {
+          indexer.isSelected = isSelected;
+          indexer.isCrashing = true;
+          search.errorShare = 0.5;
+        });
 
     assertThat(status.causes())
         .filteredOn(one -> one.rating() == Rating.CRITICAL)
@@ -75,11 +74,10 @@ class CallsIT {
     site.deploy("shop", "invoices", Program.SPRING).needs(billing);
 
     ClusterStatus status =
-        after(
-            () -> {
-              stock.errorShare = 1;
-              ledger.errorShare = 1;
-            });
+        after(() -> {
+          stock.errorShare = 1;
+          ledger.errorShare = 1;
+        });
 
     assertThat(status.causes()).map(Cause::id).containsExactlyInAnyOrder("stock", "ledger");
     // A guess would let the failed calls of orders page again if they became critical later.
@@ -94,11 +92,10 @@ class CallsIT {
     site.deploy("shop", "orders", Program.SPRING).needs(basket);
 
     ClusterStatus status =
-        after(
-            () -> {
-              stock.errorShare = 0.07;
-              basket.isCutOff = true;
-            });
+        after(() -> {
+          stock.errorShare = 0.07;
+          basket.isCutOff = true;
+        });
 
     assertThat(causesOfCallsToBasket(status)).isNotEmpty().allMatch(Fault.Cause::isGuess);
   }
@@ -116,11 +113,10 @@ class CallsIT {
     Workload basket = site.deploy("shop", "basket", Program.SPRING).needs(stock);
 
     ClusterStatus status =
-        after(
-            () -> {
-              stock.latencySeconds = 30;
-              basket.errorShare = 0.5;
-            });
+        after(() -> {
+          stock.latencySeconds = 30;
+          basket.errorShare = 0.5;
+        });
 
     assertThat(status.component("basket").orElseThrow().link()).contains(LinkKind.GUESSED);
   }

@@ -143,9 +143,8 @@ class DockerLinksIT {
           } else {
             out.gauge("up", "job=traefik,instance=one:2019", 0);
           }
-          hosts.forEach(
-              (host, status) ->
-                  probe(out, host.replace("portal", "office"), hasProxy ? status : 0));
+          hosts.forEach((host, status) ->
+              probe(out, host.replace("portal", "office"), hasProxy ? status : 0));
         };
     site.run(12);
     Instant calm = site.scrapes.now();
@@ -295,18 +294,17 @@ class DockerLinksIT {
             : "traefik_config_reloads_total",
         target,
         machine.equals("two") ? reloadedAt : 1);
-    hosts.forEach(
-        (host, status) -> {
-          for (int code : List.of(200, 500, 502, 504)) {
-            out.counter(
-                isCaddy
-                    ? "caddy_http_request_duration_seconds_count"
-                    : "traefik_service_requests_total",
-                (isCaddy ? "%s,host=%s.example.org,code=%d" : "%s,service=%s@docker,code=%d")
-                    .formatted(target, host, code),
-                code == status ? 4 : 0);
-          }
-        });
+    hosts.forEach((host, status) -> {
+      for (int code : List.of(200, 500, 502, 504)) {
+        out.counter(
+            isCaddy
+                ? "caddy_http_request_duration_seconds_count"
+                : "traefik_service_requests_total",
+            (isCaddy ? "%s,host=%s.example.org,code=%d" : "%s,service=%s@docker,code=%d")
+                .formatted(target, host, code),
+            code == status ? 4 : 0);
+      }
+    });
   }
 
   private static void probe(Scrapes out, String host, int status) {

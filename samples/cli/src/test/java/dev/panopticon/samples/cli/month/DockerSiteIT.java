@@ -248,12 +248,11 @@ class DockerSiteIT {
 
       assertThat(rounds).as(Seen.story(rounds)).noneMatch(one -> one.rating() == Rating.CRITICAL);
       assertThat(rounds.subList(4, rounds.size()))
-          .allSatisfy(
-              one -> {
-                assertThat(one.rating()).isEqualTo(Rating.UNKNOWN);
-                assertThat(one.causes()).containsExactly("containers");
-                assertThat(one.sentences()).contains("sees no container on cadvisor");
-              });
+          .allSatisfy(one -> {
+            assertThat(one.rating()).isEqualTo(Rating.UNKNOWN);
+            assertThat(one.causes()).containsExactly("containers");
+            assertThat(one.sentences()).contains("sees no container on cadvisor");
+          });
     }
   }
 

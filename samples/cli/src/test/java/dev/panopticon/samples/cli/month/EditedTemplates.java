@@ -22,7 +22,8 @@ public final class EditedTemplates implements AutoCloseable {
                   extends: [classpath:service.yaml, classpath:workload.yaml]
                   with: { service_requests: http_requests_total, service_failed: code=~"5.." }
                 workloads:
-                  extends: [classpath:service.yaml, classpath:workload.yaml]"""),
+                  extends: [classpath:service.yaml, classpath:workload.yaml]\
+              """),
           List.of(
               "",
               "  cart: { enabled: false }",

@@ -79,11 +79,10 @@ class ExcusedWorkloadsIT {
     }
 
     Optional<Duration> due() {
-      return death.map(
-          one ->
-              one == Death.MOUNT || (one == Death.UNREADY && excuse.isStarting())
-                  ? AFTER_A_START
-                  : AT_ONCE);
+      return death.map(one ->
+          one == Death.MOUNT || (one == Death.UNREADY && excuse.isStarting())
+              ? AFTER_A_START
+              : AT_ONCE);
     }
   }
 
@@ -165,13 +164,12 @@ class ExcusedWorkloadsIT {
       assertThat(List.of("lost-race", "failed-pull", "patient", "autoscaled", "stuck"))
           .allSatisfy(team -> assertThat(paged(team, rounds)).as(team).isEmpty());
       assertThat(List.of("repaired", "rollout", "few-metrics", "unselected"))
-          .allSatisfy(
-              team ->
-                  assertThat(paged(team, rounds))
-                      .as(team)
-                      .isNotEmpty()
-                      .first()
-                      .matches(at -> at >= 0 && at <= 120));
+          .allSatisfy(team ->
+              assertThat(paged(team, rounds))
+                  .as(team)
+                  .isNotEmpty()
+                  .first()
+                  .matches(at -> at >= 0 && at <= 120));
       assertThat(paged("repaired", rounds)).allMatch(at -> at < 150 + 120);
       assertThat(paged("installed", rounds)).isNotEmpty().allMatch(at -> at >= 300);
       assertThat(server.lookBack(rules, Instant.ofEpochSecond(onset + 120)).causes())

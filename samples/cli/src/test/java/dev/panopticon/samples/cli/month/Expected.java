@@ -87,19 +87,16 @@ interface Expected {
             .forEach(team -> teams.add(team.getValue()));
       }
       return PlainAlerts.firstPage(active).stream()
-          .filter(
-              plain ->
-                  rounds.stream()
-                      .filter(one -> !one.at().isAfter(plain.plus(PlainAlerts.ALLOWED_DELAY)))
-                      .allMatch(
-                          one ->
-                              teams.isEmpty()
-                                  ? one.pagedTeams().isEmpty()
-                                  : Collections.disjoint(one.pagedTeams(), teams)))
-          .map(
-              plain ->
-                  "plain alerts page sooner, after %d s"
-                      .formatted(Duration.between(rounds.get(0).at(), plain).toSeconds()));
+          .filter(plain ->
+              rounds.stream()
+                  .filter(one -> !one.at().isAfter(plain.plus(PlainAlerts.ALLOWED_DELAY)))
+                  .allMatch(one ->
+                      teams.isEmpty()
+                          ? one.pagedTeams().isEmpty()
+                          : Collections.disjoint(one.pagedTeams(), teams)))
+          .map(plain ->
+              "plain alerts page sooner, after %d s"
+                  .formatted(Duration.between(rounds.get(0).at(), plain).toSeconds()));
     };
   }
 

@@ -130,11 +130,10 @@ class GrowingSiteIT {
     Instant start = site.scrapes.now().minus(Scrapes.INTERVAL);
     MachineSite.Service added = site.add("gifts");
     site.run(SETTLING_MINUTES);
-    play(
-        () -> {
-          store.isDown = true;
-          added.failing = 0.6;
-        });
+    play(() -> {
+      store.isDown = true;
+      added.failing = 0.6;
+    });
 
     try (SiteServer server = new SiteServer(site.scrapes, folder)) {
       List<Seen> rounds = server.replay(server.init(start), start, site.scrapes.now());
@@ -192,11 +191,10 @@ class GrowingSiteIT {
     MachineSite.Probe probe = site.probe("probes", "https://www.example.org/");
     site.run(30);
     Instant start = site.scrapes.now().minus(Scrapes.INTERVAL);
-    play(
-        () -> {
-          site.isOutOfReach = true;
-          probe.fails = true;
-        });
+    play(() -> {
+      site.isOutOfReach = true;
+      probe.fails = true;
+    });
 
     try (SiteServer server = new SiteServer(site.scrapes, folder)) {
       List<Seen> rounds = server.replay(server.init(start), start, site.scrapes.now());

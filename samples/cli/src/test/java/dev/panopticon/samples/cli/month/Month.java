@@ -73,19 +73,18 @@ final class Month {
     BlameCounts counts = new BlameCounts();
     server
         .omissions()
-        .forEach(
-            (rule, omission) -> {
-              for (Event event : events) {
-                boolean isUsed =
-                    event.of(rounds).stream().anyMatch(one -> omission.uses().contains(one.at()));
-                counts.add(
-                    rule,
-                    event.title(),
-                    isUsed,
-                    outcome(event, rounds),
-                    outcome(event, omission.rounds()));
-              }
-            });
+        .forEach((rule, omission) -> {
+          for (Event event : events) {
+            boolean isUsed =
+                event.of(rounds).stream().anyMatch(one -> omission.uses().contains(one.at()));
+            counts.add(
+                rule,
+                event.title(),
+                isUsed,
+                outcome(event, rounds),
+                outcome(event, omission.rounds()));
+          }
+        });
     System.out.printf("%s, %d events:%n%s%n", name, events.size(), counts.text());
   }
 

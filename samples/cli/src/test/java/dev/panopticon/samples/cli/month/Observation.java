@@ -51,15 +51,14 @@ record Observation(
         out.gauges("envoy_server_", target, "live=1, state=0");
         out.gauges("envoy_cluster_membership_", cluster, "total=1, healthy=1, degraded=0");
         byClass(self, self)
-            .forEach(
-                (code, rate) -> {
-                  String status = ",envoy_response_code_class=" + code;
-                  out.counter("envoy_cluster_upstream_rq_xx", cluster + status, rate);
-                  out.counter(
-                      "envoy_http_downstream_rq_xx",
-                      target + ",envoy_http_conn_manager_prefix=http" + status,
-                      rate);
-                });
+            .forEach((code, rate) -> {
+              String status = ",envoy_response_code_class=" + code;
+              out.counter("envoy_cluster_upstream_rq_xx", cluster + status, rate);
+              out.counter(
+                  "envoy_http_downstream_rq_xx",
+                  target + ",envoy_http_conn_manager_prefix=http" + status,
+                  rate);
+            });
       }
     },
     PHP_FPM {
@@ -193,12 +192,9 @@ record Observation(
       out.gauge("haproxy_backend_status", backend + ",state=UP", up);
       out.gauge("haproxy_backend_status", backend + ",state=DOWN", 1 - up);
       byClass(web, self)
-          .forEach(
-              (code, rate) ->
-                  out.counter(
-                      "haproxy_backend_http_responses_total",
-                      backend + ",code=" + code + "xx",
-                      rate));
+          .forEach((code, rate) ->
+              out.counter(
+                  "haproxy_backend_http_responses_total", backend + ",code=" + code + "xx", rate));
     }
   }
 
@@ -212,12 +208,11 @@ record Observation(
           cluster,
           "total=%d, healthy=%1$d, degraded=0".formatted(web.readyPods()));
       byClass(web, self)
-          .forEach(
-              (code, rate) ->
-                  out.counter(
-                      "envoy_cluster_upstream_rq_xx",
-                      cluster + ",envoy_response_code_class=" + code,
-                      rate));
+          .forEach((code, rate) ->
+              out.counter(
+                  "envoy_cluster_upstream_rq_xx",
+                  cluster + ",envoy_response_code_class=" + code,
+                  rate));
     }
   }
 
@@ -229,12 +224,11 @@ record Observation(
               .formatted(target, web.namespace, web.name, 20 + webs.indexOf(web));
       String host = "%s,host=%s.example.org".formatted(target, web.name);
       byClass(web, self)
-          .forEach(
-              (code, rate) -> {
-                out.counter(
-                    "nginx_vts_upstream_requests_total", upstream + ",code=" + code + "xx", rate);
-                out.counter("nginx_vts_server_requests_total", host + ",code=" + code + "xx", rate);
-              });
+          .forEach((code, rate) -> {
+            out.counter(
+                "nginx_vts_upstream_requests_total", upstream + ",code=" + code + "xx", rate);
+            out.counter("nginx_vts_server_requests_total", host + ",code=" + code + "xx", rate);
+          });
     }
   }
 

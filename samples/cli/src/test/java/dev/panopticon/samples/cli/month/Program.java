@@ -65,9 +65,8 @@ interface Program {
             "%s,exported_namespace=%s,exported_service=%s,ingress=%3$s,status="
                 .formatted(target, backend.namespace, backend.service);
         answers(backend, backend.requestsPerSecond / self.readyPods())
-            .forEach(
-                (code, rate) ->
-                    out.counter("nginx_ingress_controller_requests", labels + code, rate));
+            .forEach((code, rate) ->
+                out.counter("nginx_ingress_controller_requests", labels + code, rate));
       }
     };
   }
@@ -82,17 +81,16 @@ interface Program {
             "%s,service=%s-%s-80@kubernetes,protocol=http,method=GET,code="
                 .formatted(target, backend.namespace, backend.service);
         answers(backend, backend.requestsPerSecond / self.readyPods())
-            .forEach(
-                (code, rate) -> {
-                  double counted = backend.isAnsweredByProxy ? 0 : rate;
-                  out.counter("traefik_service_requests_total", labels + code, counted);
-                  out.timer(
-                      "traefik_service_request_duration_seconds",
-                      labels + code,
-                      counted,
-                      backend.latencySeconds);
-                  totals.merge(code, rate, Double::sum);
-                });
+            .forEach((code, rate) -> {
+              double counted = backend.isAnsweredByProxy ? 0 : rate;
+              out.counter("traefik_service_requests_total", labels + code, counted);
+              out.timer(
+                  "traefik_service_request_duration_seconds",
+                  labels + code,
+                  counted,
+                  backend.latencySeconds);
+              totals.merge(code, rate, Double::sum);
+            });
       }
       String entry = target + ",entrypoint=websecure,protocol=http,method=GET,code=";
       totals.forEach(
@@ -110,10 +108,10 @@ interface Program {
         "redis_",
         target,
         """
-              up=1, connected_slaves=0, memory_max_bytes=1e8, rdb_last_bgsave_status=1,
-              aof_last_write_status=1, loading_dump_file=0, connected_clients=5,
-              config_maxclients=10000, rejected_connections_total=0
-              """);
+        up=1, connected_slaves=0, memory_max_bytes=1e8, rdb_last_bgsave_status=1,
+        aof_last_write_status=1, loading_dump_file=0, connected_clients=5,
+        config_maxclients=10000, rejected_connections_total=0
+        """);
     // It fails by being full.
     out.gauge("redis_memory_used_bytes", target, self.errorShare > 0 ? 1e8 : 1e6);
   }
@@ -143,13 +141,12 @@ interface Program {
       if (!callee.isStateful && callee.program != GRPC) {
         String call = api + ",client_name=" + callee.service;
         (callee.isCutOff ? Map.of(503, ofPod / 2) : answers(callee, ofPod / 2))
-            .forEach(
-                (code, rate) ->
-                    out.timer(
-                        "http_client_requests_seconds",
-                        call + outcome(code),
-                        rate,
-                        callee.latencySeconds));
+            .forEach((code, rate) ->
+                out.timer(
+                    "http_client_requests_seconds",
+                    call + outcome(code),
+                    rate,
+                    callee.latencySeconds));
       }
     }
   }

@@ -108,11 +108,10 @@ class SharedCausesIT {
     for (Incident incident : round.state().incidents()) {
       incident.alerts().stream()
           .filter(alert -> alert.severity() == severity)
-          .forEach(
-              alert ->
-                  pages.put(
-                      alert.labels().getOrDefault("team", ""),
-                      texts.of(incident, alert, Optional.empty(), incident.since())));
+          .forEach(alert ->
+              pages.put(
+                  alert.labels().getOrDefault("team", ""),
+                  texts.of(incident, alert, Optional.empty(), incident.since())));
     }
     return pages;
   }

@@ -270,14 +270,13 @@ class SharedStoreIT {
     CommandRun update = run(site, "init", "--update");
     assertThat(update.out()).as(update.err()).contains("added to cluster.yaml");
     Map.of("prod", "search", "late", "mail", "staging", "preview")
-        .forEach(
-            (cluster, job) ->
-                assertThat(
-                        RuleFiles.load(site.resolve("cluster.yaml"), Map.of("cluster", cluster))
-                            .components())
-                    .extracting(Component::id)
-                    .filteredOn(id -> id.matches("search|mail|preview"))
-                    .containsExactly(job));
+        .forEach((cluster, job) ->
+            assertThat(
+                    RuleFiles.load(site.resolve("cluster.yaml"), Map.of("cluster", cluster))
+                        .components())
+                .extracting(Component::id)
+                .filteredOn(id -> id.matches("search|mail|preview"))
+                .containsExactly(job));
   }
 
   @Test
@@ -296,11 +295,10 @@ class SharedStoreIT {
         new HashMap<>(Map.of("region", "eu", "job", "db", "instance", "db:80"));
     RemoteWrite past = new RemoteWrite(Instant.now());
     Map.of("lost", "up", "pushed", "db_rows")
-        .forEach(
-            (name, metric) -> {
-              db.put("cluster", name);
-              past.add(metric, db, 6000, 5000, age -> 1);
-            });
+        .forEach((name, metric) -> {
+          db.put("cluster", name);
+          past.add(metric, db, 6000, 5000, age -> 1);
+        });
     past.sendTo(server.uri());
     String[] expected = {
       "small: HEALTHY", "bare: HEALTHY", "named: CRITICAL", "lost: CRITICAL", "pushed: CRITICAL"
@@ -368,11 +366,10 @@ class SharedStoreIT {
         queries -> {
           Snapshot snapshot = source.fetch(queries);
           Map<Query, Answer> answers = new HashMap<>(snapshot.answers());
-          answers.replaceAll(
-              (query, answer) ->
-                  query.text().contains("offset 5s")
-                      ? Answer.of(Sample.of(Labels.of(Map.of("job", "cart")), 6))
-                      : answer);
+          answers.replaceAll((query, answer) ->
+              query.text().contains("offset 5s")
+                  ? Answer.of(Sample.of(Labels.of(Map.of("job", "cart")), 6))
+                  : answer);
           return snapshot.with(answers);
         };
 

@@ -92,12 +92,11 @@ final class StateMetrics {
     String owner = ",owner_kind=" + (workload.isRollout ? "Rollout" : "Deployment");
     Map<String, Integer> sizes = new HashMap<>();
     workload.pods.forEach(pod -> sizes.merge(pod.owner, 1, Integer::sum));
-    sizes.forEach(
-        (name, size) -> {
-          String set = "namespace=" + workload.namespace + ",replicaset=" + name;
-          put("replicaset_spec_replicas", set, size);
-          put("replicaset_owner", set + owner + ",owner_name=" + workload.name, 1);
-        });
+    sizes.forEach((name, size) -> {
+      String set = "namespace=" + workload.namespace + ",replicaset=" + name;
+      put("replicaset_spec_replicas", set, size);
+      put("replicaset_owner", set + owner + ",owner_name=" + workload.name, 1);
+    });
   }
 
   private void service(Workload workload) {

@@ -88,9 +88,8 @@ class WebServersIT {
         .map(Check::id)
         .contains("requests", "nginx-workloads-server");
     assertThat(server.draft(calm).summary())
-        .anyMatch(
-            line ->
-                line.startsWith("no team") && line.contains("traefik") && !line.contains("blog"));
+        .anyMatch(line ->
+            line.startsWith("no team") && line.contains("traefik") && !line.contains("blog"));
   }
 
   @Test

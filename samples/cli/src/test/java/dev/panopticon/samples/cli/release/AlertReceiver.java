@@ -44,10 +44,8 @@ final class AlertReceiver {
       receiver.allRoundsAccepted.countDown();
       List<Map<String, Object>> sent = new Yaml().load(receiver.firstPost.get(2, TimeUnit.MINUTES));
       return sent.stream()
-          .filter(
-              alert ->
-                  Instant.parse(alert.get("endsAt").toString())
-                      .isAfter(Instant.now().plusSeconds(60)))
+          .filter(alert ->
+              Instant.parse(alert.get("endsAt").toString()).isAfter(Instant.now().plusSeconds(60)))
           .map(alert -> new TreeMap<>((Map<?, ?>) alert.get("labels")))
           .filter(labels -> !mayHaveEnded(labels.get("component").toString(), rounds))
           .map(labels -> describe(labels, rounds))
@@ -65,12 +63,11 @@ final class AlertReceiver {
         .get(rounds.size() - 1)
         .status()
         .component(component)
-        .filter(
-            one ->
-                one.checks().stream().allMatch(check -> check.rating().isHealthy())
-                    || (one.role() != Role.ROOT_CAUSE
-                        && one.rating() == Rating.WARNING
-                        && hasBlameMoved(component, rounds)))
+        .filter(one ->
+            one.checks().stream().allMatch(check -> check.rating().isHealthy())
+                || (one.role() != Role.ROOT_CAUSE
+                    && one.rating() == Rating.WARNING
+                    && hasBlameMoved(component, rounds)))
         .isPresent();
   }
 

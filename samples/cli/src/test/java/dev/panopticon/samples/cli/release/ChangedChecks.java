@@ -153,14 +153,13 @@ final class ChangedChecks {
   private static String file(List<String> names, Map<String, Object> pack, String id, Edit edit) {
     Map<String, Object> with = new TreeMap<>(edit.with());
     section(pack, "parameters")
-        .forEach(
-            (parameter, value) -> {
-              if (value instanceof Map<?, ?> keys
-                  && !keys.containsKey("default")
-                  && !section(pack, "with").containsKey(parameter)) {
-                with.put(parameter, VALUES.getOrDefault(String.valueOf(keys.get("type")), 1));
-              }
-            });
+        .forEach((parameter, value) -> {
+          if (value instanceof Map<?, ?> keys
+              && !keys.containsKey("default")
+              && !section(pack, "with").containsKey(parameter)) {
+            with.put(parameter, VALUES.getOrDefault(String.valueOf(keys.get("type")), 1));
+          }
+        });
     List<String> packs = names.stream().map(name -> "classpath:" + name).toList();
     Map<String, Object> component =
         new TreeMap<>(Map.of("extends", packs, "with", with, "checks", Map.of(id, edit.check())));
@@ -184,14 +183,11 @@ final class ChangedChecks {
 
   private static Map<String, Object> merge(Map<String, Object> base, Map<String, Object> changes) {
     Map<String, Object> all = new LinkedHashMap<>(base);
-    changes.forEach(
-        (key, value) ->
-            all.compute(
-                key,
-                (same, old) ->
-                    value instanceof Map
-                        ? merge(section(base, key), section(changes, key))
-                        : value));
+    changes.forEach((key, value) ->
+        all.compute(
+            key,
+            (same, old) ->
+                value instanceof Map ? merge(section(base, key), section(changes, key)) : value));
     return all;
   }
 

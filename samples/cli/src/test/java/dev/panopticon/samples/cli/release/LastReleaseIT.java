@@ -99,13 +99,10 @@ class LastReleaseIT {
         .isEmpty();
     assertThat(intended)
         .as("each intended difference occurs, so the inputs can show it")
-        .allMatch(
-            one ->
-                differences.stream()
-                    .anyMatch(
-                        found ->
-                            found.kind().equals("rating")
-                                && isAllowed(found, List.of(one), differences)));
+        .allMatch(one ->
+            differences.stream()
+                .anyMatch(found ->
+                    found.kind().equals("rating") && isAllowed(found, List.of(one), differences)));
   }
 
   private Path writeInputs() throws Exception {

@@ -82,25 +82,25 @@ class ComparisonTest {
       delimiter = '|',
       textBlock =
           """
-      job="db" | job=db,instance=a:1 | COVERED
-      job="db" | job=db | COVERED
-      job="db" | job=db,instance=b:1 | NOT_RAISED
-      job="db" | job=node,instance=a:2 | NOT_RAISED
-      job=~".+" | job=mail | NOT_RAISED
-      job="db",env="prod" | job=db,env=test | NOT_RAISED
-      job="db" | team=shop | UNKNOWN_SUBJECT
-      job="cadvisor",name=~"web-.*" | job=cadvisor,instance=a:1,name=web-1 | COVERED
-      job="cadvisor",name=~"web-.*" | job=cadvisor,instance=a:1,name=mail-1 | NOT_RAISED
-      job="cadvisor",name=~"web-.*" | job=cadvisor,instance=a:1 | NOT_RAISED
-          name="shop-db-1" | container=shop-db | COVERED
-          name="shop-db-1" | container=shop-web | NOT_RAISED
-          name="shop-db-1" | container_label_com_docker_compose_project=shop,container_label_com_docker_compose_service=db | COVERED
-          name="shop-db-1" | container_label_com_docker_compose_project=blog,container_label_com_docker_compose_service=db | NOT_RAISED
-      namespace="shop",deployment="web" | job=state,namespace=shop,deployment=web | COVERED
-      namespace="shop",deployment="web" | namespace=blog,deployment=web | NOT_RAISED
-      namespace="shop",deployment="web" | namespace=shop,pod=web-7d9f8b6c5d-x2x4z | COVERED
-      namespace="shop",deployment="web" | namespace=shop,pod=mail-7d9f8b6c5d-x2x4z | NOT_RAISED
-      """)
+          job="db" | job=db,instance=a:1 | COVERED
+          job="db" | job=db | COVERED
+          job="db" | job=db,instance=b:1 | NOT_RAISED
+          job="db" | job=node,instance=a:2 | NOT_RAISED
+          job=~".+" | job=mail | NOT_RAISED
+          job="db",env="prod" | job=db,env=test | NOT_RAISED
+          job="db" | team=shop | UNKNOWN_SUBJECT
+          job="cadvisor",name=~"web-.*" | job=cadvisor,instance=a:1,name=web-1 | COVERED
+          job="cadvisor",name=~"web-.*" | job=cadvisor,instance=a:1,name=mail-1 | NOT_RAISED
+          job="cadvisor",name=~"web-.*" | job=cadvisor,instance=a:1 | NOT_RAISED
+              name="shop-db-1" | container=shop-db | COVERED
+              name="shop-db-1" | container=shop-web | NOT_RAISED
+              name="shop-db-1" | container_label_com_docker_compose_project=shop,container_label_com_docker_compose_service=db | COVERED
+              name="shop-db-1" | container_label_com_docker_compose_project=blog,container_label_com_docker_compose_service=db | NOT_RAISED
+          namespace="shop",deployment="web" | job=state,namespace=shop,deployment=web | COVERED
+          namespace="shop",deployment="web" | namespace=blog,deployment=web | NOT_RAISED
+          namespace="shop",deployment="web" | namespace=shop,pod=web-7d9f8b6c5d-x2x4z | COVERED
+          namespace="shop",deployment="web" | namespace=shop,pod=mail-7d9f8b6c5d-x2x4z | NOT_RAISED
+          """)
   void alertAtTheSameTime_needsTheSameSubject(
       String selected, String labels, Comparison.Outcome expected) throws IOException {
     Comparison comparison = compare(selected, "critical", firing(labels, 235, 245));
@@ -118,21 +118,21 @@ class ComparisonTest {
       delimiter = '|',
       textBlock =
           """
-      critical | job=db | 235 | 245 | 0 | Panopticon was first by 5m
-      critical | job=db | 228 | 245 | 0 | yours was first by 2m
-      critical | job=db | 200 | 245 | 1 | paged more than 15m later
-      critical | job=db | 200 | 229 | 1 | no page at that time
-      critical | job=db | 280 | 290 | 1 | no page at that time
-          critical | job=mail | 235 | 245 | 1 | no matching incident; pages were open for part
-      warning | job=db,severity=P1 | 235 | 245 | 1 | only a warning
-      warning | job=db,severity=warning | 230 | 245 | 0 | in the same step
-      critical | team=shop | 235 | 245 | 0 | no label names its subject; pages were open for part
-      critical | team=shop | 10 | 20 | 1 | no page at that time
-      critical | job=db,severity=info | 0 | 300 | 0 | Firing all the time, and not compared: Theirs.
-      critical | job=mail | 0 | 300 | 0 | None of your critical alerts began or ended
-      critical | team=ops | 0 | 300 | 0 | Firing all the time, and not compared: Theirs.
-      critical | job=mail | 1 | 300 | 1 | panopticon import
-      """)
+          critical | job=db | 235 | 245 | 0 | Panopticon was first by 5m
+          critical | job=db | 228 | 245 | 0 | yours was first by 2m
+          critical | job=db | 200 | 245 | 1 | paged more than 15m later
+          critical | job=db | 200 | 229 | 1 | no page at that time
+          critical | job=db | 280 | 290 | 1 | no page at that time
+              critical | job=mail | 235 | 245 | 1 | no matching incident; pages were open for part
+          warning | job=db,severity=P1 | 235 | 245 | 1 | only a warning
+          warning | job=db,severity=warning | 230 | 245 | 0 | in the same step
+          critical | team=shop | 235 | 245 | 0 | no label names its subject; pages were open for part
+          critical | team=shop | 10 | 20 | 1 | no page at that time
+          critical | job=db,severity=info | 0 | 300 | 0 | Firing all the time, and not compared: Theirs.
+          critical | job=mail | 0 | 300 | 0 | None of your critical alerts began or ended
+          critical | team=ops | 0 | 300 | 0 | Firing all the time, and not compared: Theirs.
+          critical | job=mail | 1 | 300 | 1 | panopticon import
+          """)
   void timeAndSeverity_decideWhatIsMissed(
       String rating, String labels, int from, int to, int missed, String text) throws IOException {
     Comparison comparison = compare("job=\"db\"", rating, firing(labels, from, to));

@@ -75,10 +75,8 @@ class EmptyDaysIT {
       assertThat(timeline.explain()).isEqualTo(expected.explain());
       assertThat(timeline.time(Subject.component("db"), Rating.CRITICAL)).isPositive();
       assertThat(IntStream.of(1_000, 2_100, 3_900))
-          .allSatisfy(
-              step ->
-                  assertThat(skipping.get(step).answers())
-                      .isSameAs(skipping.get(step + 1).answers()));
+          .allSatisfy(step ->
+              assertThat(skipping.get(step).answers()).isSameAs(skipping.get(step + 1).answers()));
     }
   }
 

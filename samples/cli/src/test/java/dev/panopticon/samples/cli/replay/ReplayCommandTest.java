@@ -152,12 +152,11 @@ class ReplayCommandTest {
       assertThat(ran.out()).contains("critical 8.34 %, 1 incident of 10m");
       assertThat(ran.err().lines())
           .hasSize(warnings)
-          .allSatisfy(
-              line ->
-                  assertThat(line)
-                      .startsWith("panopticon replay: some earlier samples could not be read (")
-                      .contains("HTTP 503")
-                      .endsWith("use a longer --deadline"));
+          .allSatisfy(line ->
+              assertThat(line)
+                  .startsWith("panopticon replay: some earlier samples could not be read (")
+                  .contains("HTTP 503")
+                  .endsWith("use a longer --deadline"));
     }
   }
 

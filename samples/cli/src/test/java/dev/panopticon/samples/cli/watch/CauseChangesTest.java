@@ -183,11 +183,10 @@ class CauseChangesTest {
     }
     return Answer.of(
         IntStream.range(0, values.length())
-            .mapToObj(
-                i ->
-                    Sample.of(
-                        Labels.of("up", "job", job, "instance", "n" + (i + 1) + ":80"),
-                        values.charAt(i) - '0'))
+            .mapToObj(i ->
+                Sample.of(
+                    Labels.of("up", "job", job, "instance", "n" + (i + 1) + ":80"),
+                    values.charAt(i) - '0'))
             .toArray(Sample[]::new));
   }
 }

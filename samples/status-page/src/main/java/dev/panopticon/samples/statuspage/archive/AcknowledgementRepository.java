@@ -165,41 +165,39 @@ public final class AcknowledgementRepository {
     exceeded
         .values()
         .removeIf(one -> one.isOver(status) || one.at().plus(KEEPS_EXCEEDED).isBefore(status.at()));
-    exceeded.forEach(
-        (id, one) -> {
-          if (inherited.remove(id)) {
-            before.add(one);
-          }
-        });
-    change(
-        entry -> {
-          Acknowledgement given = entry.given();
-          // Older versions did not store the faults. Those that began before it are covered.
-          AcknowledgedFaults faults =
-              entry
-                  .faults()
-                  .orElseGet(() -> AcknowledgedFaults.of(round, given.components(), given.at()));
-          boolean isEarlierRound =
-              entry.faults().isPresent()
-                  && round.status().at().isBefore(faults.at())
-                  && now.isBefore(given.at().plus(QUEUED));
-          if (isEarlierRound) {
-            return entry;
-          }
-          // The delivery must hear of an expired one once, so that it pages after a restart too.
-          if (!given.isExpired(now) || !(reviewed.contains(faults) || isRenewed(given, now))) {
-            before.add(faults);
-          }
-          Entry known = entry.with(faults);
-          if (faults.exceededIn(round).isEmpty() && !given.isExpired(now)) {
-            return faults.isOverIn(round) ? known.ended(now, "") : known;
-          }
-          Optional<AcknowledgedFaults> rest =
-              unexceeded(faults, round).filter(any -> !given.isExpired(now));
-          rest.ifPresent(before::add);
-          exceeded.put(rest.isPresent() ? -entry.id() : entry.id(), faults);
-          return rest.map(known::with).orElseGet(() -> known.ended(now, ""));
-        });
+    exceeded.forEach((id, one) -> {
+      if (inherited.remove(id)) {
+        before.add(one);
+      }
+    });
+    change(entry -> {
+      Acknowledgement given = entry.given();
+      // Older versions did not store the faults. Those that began before it are covered.
+      AcknowledgedFaults faults =
+          entry
+              .faults()
+              .orElseGet(() -> AcknowledgedFaults.of(round, given.components(), given.at()));
+      boolean isEarlierRound =
+          entry.faults().isPresent()
+              && round.status().at().isBefore(faults.at())
+              && now.isBefore(given.at().plus(QUEUED));
+      if (isEarlierRound) {
+        return entry;
+      }
+      // The delivery must hear of an expired one once, so that it pages after a restart too.
+      if (!given.isExpired(now) || !(reviewed.contains(faults) || isRenewed(given, now))) {
+        before.add(faults);
+      }
+      Entry known = entry.with(faults);
+      if (faults.exceededIn(round).isEmpty() && !given.isExpired(now)) {
+        return faults.isOverIn(round) ? known.ended(now, "") : known;
+      }
+      Optional<AcknowledgedFaults> rest =
+          unexceeded(faults, round).filter(any -> !given.isExpired(now));
+      rest.ifPresent(before::add);
+      exceeded.put(rest.isPresent() ? -entry.id() : entry.id(), faults);
+      return rest.map(known::with).orElseGet(() -> known.ended(now, ""));
+    });
     reviewed = List.copyOf(before);
     return before;
   }
@@ -207,9 +205,8 @@ public final class AcknowledgementRepository {
   private boolean isRenewed(Acknowledgement old, Instant now) {
     return inEffect().stream()
         .map(Entry::given)
-        .anyMatch(
-            one ->
-                !one.isExpired(now) && !Collections.disjoint(one.components(), old.components()));
+        .anyMatch(one ->
+            !one.isExpired(now) && !Collections.disjoint(one.components(), old.components()));
   }
 
   /**

@@ -161,10 +161,9 @@ public final class Archive implements Consumer<Summary>, AutoCloseable {
   /** Says that a damaged file was kept aside, for as long as that file exists. */
   public Optional<String> damage() {
     return file.flatMap(DatabaseFile::keptAside)
-        .map(
-            name ->
-                "the history file was damaged, so a new one was started; to dismiss this, move %s out of the --data folder"
-                    .formatted(name));
+        .map(name ->
+            "the history file was damaged, so a new one was started; to dismiss this, move %s out of the --data folder"
+                .formatted(name));
   }
 
   /** Saves a round of a page without an Alertmanager. */
@@ -352,11 +351,10 @@ public final class Archive implements Consumer<Summary>, AutoCloseable {
   @Override
   public void close() {
     try {
-      database.write(
-          () -> {
-            acknowledgements.save(clock.instant());
-            tracker.flush();
-          });
+      database.write(() -> {
+        acknowledgements.save(clock.instant());
+        tracker.flush();
+      });
     } catch (ArchiveException unsaved) {
       LOG.warn("the latest changes to acknowledgements are lost: {}", unsaved.getMessage());
     }

@@ -16,7 +16,6 @@ import org.h2.jdbc.JdbcConnection;
 import org.h2.message.DbException;
 import org.h2.mvstore.FileStore;
 import org.h2.mvstore.MVStoreException;
-import org.h2.mvstore.WriteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** An embedded database with a single connection, which threads use in turn. */

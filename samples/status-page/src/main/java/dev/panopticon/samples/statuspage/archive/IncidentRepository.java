@@ -223,9 +223,8 @@ public final class IncidentRepository {
   /** Returns its cause as the page shows it. Without samples, only the source is shown. */
   private static Optional<Cause> shownCause(ShownIncident now, Summary summary) {
     return now.cause()
-        .flatMap(
-            cause ->
-                summary.causes().stream().filter(one -> one.id().equals(cause.id())).findFirst());
+        .flatMap(cause ->
+            summary.causes().stream().filter(one -> one.id().equals(cause.id())).findFirst());
   }
 
   private Incident begin(ShownIncident now, Summary summary, Instant at) throws SQLException {
@@ -309,13 +308,11 @@ public final class IncidentRepository {
             : cause.roots().stream().map(RootCause::id).toList(),
         summary
             .worst(cause)
-            .flatMap(
-                component ->
-                    component
-                        .worst()
-                        .flatMap(
-                            check ->
-                                deciding(summary.round(), component.component().id(), check))));
+            .flatMap(component ->
+                component
+                    .worst()
+                    .flatMap(
+                        check -> deciding(summary.round(), component.component().id(), check))));
   }
 
   private static Optional<DecidingCheck> deciding(
@@ -332,13 +329,12 @@ public final class IncidentRepository {
             .toList();
     return check
         .votes()
-        .map(
-            votes ->
-                new DecidingCheck(
-                    Subject.check(component, check.check().id()),
-                    CheckText.needed(check),
-                    votes.expected(),
-                    voters));
+        .map(votes ->
+            new DecidingCheck(
+                Subject.check(component, check.check().id()),
+                CheckText.needed(check),
+                votes.expected(),
+                voters));
   }
 
   /** Adds an incident and returns its number. */

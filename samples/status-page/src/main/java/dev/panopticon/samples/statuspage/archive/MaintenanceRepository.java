@@ -190,15 +190,14 @@ public final class MaintenanceRepository {
     fromFile =
         windows.stream()
             .filter(window -> window.to().isAfter(Instant.EPOCH))
-            .map(
-                window ->
-                    new Window(
-                        0,
-                        Optional.empty(),
-                        Optional.of(window.node()),
-                        new Period(RatingRepository.max(window.from(), Instant.EPOCH), window.to()),
-                        "",
-                        window.comment()))
+            .map(window ->
+                new Window(
+                    0,
+                    Optional.empty(),
+                    Optional.of(window.node()),
+                    new Period(RatingRepository.max(window.from(), Instant.EPOCH), window.to()),
+                    "",
+                    window.comment()))
             .toList();
   }
 

@@ -93,12 +93,11 @@ public final class RatingRepository {
       }
     }
     List<@Nullable Object[]> changed = new ArrayList<>();
-    now.forEach(
-        (subject, row) -> {
-          if (!String.valueOf(row[2]).equals(last.get(subject))) {
-            changed.add(row);
-          }
-        });
+    now.forEach((subject, row) -> {
+      if (!String.valueOf(row[2]).equals(last.get(subject))) {
+        changed.add(row);
+      }
+    });
     for (String subject : last.keySet()) {
       if (!now.containsKey(subject) && !UNSEEN.equals(last.get(subject))) {
         changed.add(new @Nullable Object[] {subject, at, UNSEEN, null});

@@ -40,11 +40,10 @@ public final class RemovalRepository {
     public boolean isIn(Cluster rules) {
       return rules
           .component(subject.component())
-          .filter(
-              component ->
-                  subject.isComponent()
-                      || component.checks().stream()
-                          .anyMatch(check -> check.id().equals(subject.check())))
+          .filter(component ->
+              subject.isComponent()
+                  || component.checks().stream()
+                      .anyMatch(check -> check.id().equals(subject.check())))
           .isPresent();
     }
   }

@@ -55,16 +55,15 @@ public final class ReplayedPast implements AutoCloseable {
       betweenValues =
           STEP.multipliedBy(Math.max(MIN_STEPS_BETWEEN_VALUES, values / MAX_VALUES + 1));
     }
-    past.write(
-        () -> {
-          ratings.save(status, status.at());
-          transitions.save(status.at(), summary.round().transitions());
-          troubles.save(summary, status.at(), Set.of());
-          incidents.save(summary, NOT_RUNNING, status.at());
-          if (isCharted) {
-            numbers.save(status, status.at(), betweenValues);
-          }
-        });
+    past.write(() -> {
+      ratings.save(status, status.at());
+      transitions.save(status.at(), summary.round().transitions());
+      troubles.save(summary, status.at(), Set.of());
+      incidents.save(summary, NOT_RUNNING, status.at());
+      if (isCharted) {
+        numbers.save(status, status.at(), betweenValues);
+      }
+    });
   }
 
   /** Returns whether the replay reaches the first round without a gap. */
@@ -76,9 +75,8 @@ public final class ReplayedPast implements AutoCloseable {
   void copyTo(Database database, IncidentRepository itsIncidents) throws SQLException {
     past.write(() -> past.update("update transition set told = false"));
     if (isSeamless()) {
-      past.write(
-          () ->
-              past.update("update seen set to_at = ? where to_at = ?", first, ratings.lastSeen()));
+      past.write(() ->
+          past.update("update seen set to_at = ? where to_at = ?", first, ratings.lastSeen()));
       past.write(() -> joinTroubles(database));
       dropRepetitions(database);
     }

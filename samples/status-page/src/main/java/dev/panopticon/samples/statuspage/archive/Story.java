@@ -80,11 +80,10 @@ public record Story(
             .min(Map.Entry.comparingByValue());
     String why =
         first
-            .map(
-                alert ->
-                    Optional.ofNullable(alerting.silencers().get(alert.getKey()))
-                        .map(by -> "A silence by " + by + " muted it.")
-                        .orElse(""))
+            .map(alert ->
+                Optional.ofNullable(alerting.silencers().get(alert.getKey()))
+                    .map(by -> "A silence by " + by + " muted it.")
+                    .orElse(""))
             .orElse(obstacle.isEmpty() ? alerting.obstacle() : obstacle);
     return new Story(
         harm,

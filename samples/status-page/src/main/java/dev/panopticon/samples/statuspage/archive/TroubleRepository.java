@@ -131,10 +131,8 @@ public final class TroubleRepository {
             .forEach(name -> votes.put(new Key(subject, VisibleText.of(name)), Vote.SILENT.word()));
         check.voters().stream()
             .filter(voter -> voter.vote() != Vote.HEALTHY)
-            .forEach(
-                voter ->
-                    votes.put(
-                        new Key(subject, VisibleText.of(voter.voter())), voter.vote().word()));
+            .forEach(voter ->
+                votes.put(new Key(subject, VisibleText.of(voter.voter())), voter.vote().word()));
       }
     }
     return votes;

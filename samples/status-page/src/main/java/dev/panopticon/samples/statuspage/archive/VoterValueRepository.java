@@ -120,12 +120,11 @@ public final class VoterValueRepository {
         .sorted(
             Comparator.comparing(VoterStatus::rating).reversed().thenComparing(VoterStatus::voter))
         .limit(MAX_VOTERS)
-        .forEach(
-            voter ->
-                text.append(voter.value().getAsDouble())
-                    .append(' ')
-                    .append(StoredVoter.print(voter))
-                    .append('\n'));
+        .forEach(voter ->
+            text.append(voter.value().getAsDouble())
+                .append(' ')
+                .append(StoredVoter.print(voter))
+                .append('\n'));
     return text.toString();
   }
 

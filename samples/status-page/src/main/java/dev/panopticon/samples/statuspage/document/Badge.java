@@ -19,16 +19,16 @@ public final class Badge {
     int left = shown * PIXELS_A_LETTER + PADDING;
     int right = rating.word().length() * PIXELS_A_LETTER + PADDING;
     return """
-        <svg xmlns="http://www.w3.org/2000/svg" width="%3$s" height="20" role="img">
-        <title>%1$s: %2$s</title>
-        <rect width="%3$s" height="20" fill="%5$s"/>
-        <rect width="%4$s" height="20" fill="#595e69"/>
-        <g fill="#fff" font-family="sans-serif" font-size="11" text-anchor="middle">
-        <text x="%6$s" y="14">%1$s</text>
-        <text x="%7$s" y="14">%2$s</text>
-        </g>
-        </svg>
-        """
+    <svg xmlns="http://www.w3.org/2000/svg" width="%3$s" height="20" role="img">
+    <title>%1$s: %2$s</title>
+    <rect width="%3$s" height="20" fill="%5$s"/>
+    <rect width="%4$s" height="20" fill="#595e69"/>
+    <g fill="#fff" font-family="sans-serif" font-size="11" text-anchor="middle">
+    <text x="%6$s" y="14">%1$s</text>
+    <text x="%7$s" y="14">%2$s</text>
+    </g>
+    </svg>
+    """
         .formatted(
             name.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;"),
             rating.word(),

@@ -101,19 +101,18 @@ final class CheckDocument {
   /** Returns the check that says most about a component, with its worst voters. */
   static Optional<JsonObject> worst(ComponentStatus component) {
     return ComponentText.leading(component)
-        .map(
-            status ->
-                JsonObject.of("check", status.check().id())
-                    .with("title", CheckText.title(status))
-                    .with("rating", status.rating())
-                    .with("fault", component.fault(status).orElse(""))
-                    .with("sentence", CheckText.sentence(status))
-                    .with("votes", status.votes().map(CheckDocument::votes))
-                    .with(
-                        "voters",
-                        CheckText.worstVoters(status).stream()
-                            .map(voter -> vote(status.check(), voter))
-                            .toList()));
+        .map(status ->
+            JsonObject.of("check", status.check().id())
+                .with("title", CheckText.title(status))
+                .with("rating", status.rating())
+                .with("fault", component.fault(status).orElse(""))
+                .with("sentence", CheckText.sentence(status))
+                .with("votes", status.votes().map(CheckDocument::votes))
+                .with(
+                    "voters",
+                    CheckText.worstVoters(status).stream()
+                        .map(voter -> vote(status.check(), voter))
+                        .toList()));
   }
 
   /** Returns what a chart of a symptom needs besides its history. */

@@ -92,13 +92,12 @@ public final class ClustersDocument {
     List<String> parts = new ArrayList<>();
     sorted.stream()
         .collect(Collectors.groupingBy(Row::rating, LinkedHashMap::new, Collectors.counting()))
-        .forEach(
-            (rating, count) ->
-                parts.add(
-                    count
-                        + (parts.isEmpty() ? " of " + Text.count(sorted.size(), "cluster") : "")
-                        + " "
-                        + Words.rated(rating, count)));
+        .forEach((rating, count) ->
+            parts.add(
+                count
+                    + (parts.isEmpty() ? " of " + Text.count(sorted.size(), "cluster") : "")
+                    + " "
+                    + Words.rated(rating, count)));
     return String.join(", ", parts) + ".";
   }
 

@@ -150,21 +150,19 @@ public final class ComponentDocument {
     ClusterStatus lost = status.whatIf(WhatIf.rating(id, Rating.CRITICAL));
     return Difference.between(status, lost).changes().stream()
         .filter(change -> !change.what().equals(id) && status.component(change.what()).isPresent())
-        .map(
-            change ->
-                JsonObject.of("component", change.what())
-                    .with("before", change.before())
-                    .with("after", change.after()))
+        .map(change ->
+            JsonObject.of("component", change.what())
+                .with("before", change.before())
+                .with("after", change.after()))
         .toList();
   }
 
   private List<JsonObject> path() {
     return BlamePaths.of(status).path(id).stream()
-        .map(
-            step ->
-                JsonObject.of("component", step.component())
-                    .with("rating", step.rating())
-                    .with("impact", step.impact()))
+        .map(step ->
+            JsonObject.of("component", step.component())
+                .with("rating", step.rating())
+                .with("impact", step.impact()))
         .toList();
   }
 }

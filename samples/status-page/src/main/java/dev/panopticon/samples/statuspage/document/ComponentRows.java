@@ -105,14 +105,11 @@ final class ComponentRows {
     if (nodes.ratings().size() <= MAX_COLUMNS) {
       nodes
           .of(component)
-          .forEach(
-              (node, cell) ->
-                  cells.add(
-                      JsonObject.of("node", node)
-                          .with("rating", cell.rating())
-                          .with(
-                              "vote",
-                              cell.isSilent() ? Vote.SILENT.word() : cell.rating().word())));
+          .forEach((node, cell) ->
+              cells.add(
+                  JsonObject.of("node", node)
+                      .with("rating", cell.rating())
+                      .with("vote", cell.isSilent() ? Vote.SILENT.word() : cell.rating().word())));
     }
     return cells;
   }
@@ -122,13 +119,12 @@ final class ComponentRows {
     List<JsonObject> all = new ArrayList<>();
     nodes
         .ratings()
-        .forEach(
-            (node, rating) ->
-                all.add(
-                    JsonObject.of("node", node)
-                        .with("rating", rating)
-                        .with("lost", lost.contains(node))
-                        .with("zone", nodes.zone(node))));
+        .forEach((node, rating) ->
+            all.add(
+                JsonObject.of("node", node)
+                    .with("rating", rating)
+                    .with("lost", lost.contains(node))
+                    .with("zone", nodes.zone(node))));
     return all;
   }
 }

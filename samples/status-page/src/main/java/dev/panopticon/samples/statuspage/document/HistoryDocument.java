@@ -37,10 +37,9 @@ public final class HistoryDocument {
       Archive archive, Cluster cluster, Instant from, Instant to) {
     return cluster.components().stream()
         .map(Component::id)
-        .map(
-            id ->
-                JsonObject.of("id", id)
-                    .with("spans", spans(archive.ratings().spans(Subject.component(id), from, to))))
+        .map(id ->
+            JsonObject.of("id", id)
+                .with("spans", spans(archive.ratings().spans(Subject.component(id), from, to))))
         .toList();
   }
 
@@ -92,11 +91,10 @@ public final class HistoryDocument {
     return JsonObject.of(
         "changes",
         archive.troubles().news(since, archive.ratings().lastSeen()).stream()
-            .map(
-                news ->
-                    JsonObject.of("at", news.at())
-                        .with("rating", news.rating())
-                        .with("sentence", news.sentence()))
+            .map(news ->
+                JsonObject.of("at", news.at())
+                    .with("rating", news.rating())
+                    .with("sentence", news.sentence()))
             .toList());
   }
 
@@ -114,13 +112,10 @@ public final class HistoryDocument {
   /** Returns the last changes of a check, newest first. */
   public static List<JsonObject> changes(Archive archive, String component, String check) {
     return archive.ratings().changes(Subject.check(component, check), MAX_CHANGES).stream()
-        .map(
-            change ->
-                JsonObject.of("at", change.at())
-                    .with("rating", change.rating())
-                    .with(
-                        "value",
-                        change.number().isPresent() ? change.number().getAsDouble() : null))
+        .map(change ->
+            JsonObject.of("at", change.at())
+                .with("rating", change.rating())
+                .with("value", change.number().isPresent() ? change.number().getAsDouble() : null))
         .toList();
   }
 
@@ -133,16 +128,15 @@ public final class HistoryDocument {
     return JsonObject.of(
         "transitions",
         archive.transitions(since, component).stream()
-            .map(
-                entry ->
-                    JsonObject.of("at", entry.at())
-                        .with("subject", entry.subject())
-                        .with("component", entry.subject().component())
-                        .with("check", entry.subject().check())
-                        .with("from", entry.was())
-                        .with("to", entry.became())
-                        .with("reason", entry.reason())
-                        .with("told", entry.told()))
+            .map(entry ->
+                JsonObject.of("at", entry.at())
+                    .with("subject", entry.subject())
+                    .with("component", entry.subject().component())
+                    .with("check", entry.subject().check())
+                    .with("from", entry.was())
+                    .with("to", entry.became())
+                    .with("reason", entry.reason())
+                    .with("told", entry.told()))
             .toList());
   }
 }

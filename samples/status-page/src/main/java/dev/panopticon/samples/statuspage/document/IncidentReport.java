@@ -208,12 +208,10 @@ public final class IncidentReport {
             "voters",
             check.voters().stream()
                 .map(StoredVoter::parse)
-                .map(
-                    voter ->
-                        JsonObject.of("voter", voter.voter())
-                            .with("name", voter.name())
-                            .withAll(
-                                course(archive.troubles().spans(subject, voter.voter(), rated))))
+                .map(voter ->
+                    JsonObject.of("voter", voter.voter())
+                        .with("name", voter.name())
+                        .withAll(course(archive.troubles().spans(subject, voter.voter(), rated))))
                 .toList());
   }
 
@@ -246,12 +244,11 @@ public final class IncidentReport {
             .filter(this::isTrouble)
             .map(Span::to)
             .max(Comparator.naturalOrder())
-            .flatMap(
-                last ->
-                    spans.stream()
-                        .filter(span -> isHealthy(span) && !span.from().isBefore(last))
-                        .map(Span::from)
-                        .findFirst());
+            .flatMap(last ->
+                spans.stream()
+                    .filter(span -> isHealthy(span) && !span.from().isBefore(last))
+                    .map(Span::from)
+                    .findFirst());
     return JsonObject.of("spans", HistoryDocument.spans(spans)).with("recovered", recovered);
   }
 
@@ -289,10 +286,8 @@ public final class IncidentReport {
     archive
         .troubles()
         .news(incident, end)
-        .forEach(
-            news ->
-                events.add(
-                    0, new Event(news.at(), Optional.of(news.rating()), news.sentence() + ".")));
+        .forEach(news ->
+            events.add(0, new Event(news.at(), Optional.of(news.rating()), news.sentence() + ".")));
     for (Action action : actions) {
       events.add(new Event(action.from(), Optional.empty(), sentence(action)));
       if (!action.endedBy().isEmpty()) {

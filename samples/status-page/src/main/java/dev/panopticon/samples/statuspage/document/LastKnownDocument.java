@@ -44,9 +44,8 @@ public final class LastKnownDocument {
             "components",
             components.stream()
                 .map(Component::id)
-                .map(
-                    id ->
-                        JsonObject.of("id", id).with("rating", rating(last, Subject.component(id))))
+                .map(id ->
+                    JsonObject.of("id", id).with("rating", rating(last, Subject.component(id))))
                 .toList());
   }
 

@@ -41,20 +41,19 @@ final class Links {
   /** Returns the links that are safe to follow, for a period. */
   static List<JsonObject> of(Map<String, String> links, Instant from, Instant to) {
     List<JsonObject> safe = new ArrayList<>();
-    links.forEach(
-        (title, template) -> {
-          String filled =
-              template
-                  .replace("{from}", Long.toString(from.toEpochMilli()))
-                  .replace("{to}", Long.toString(to.toEpochMilli()));
-          if (!Titles.link(filled).isEmpty()) {
-            safe.add(
-                JsonObject.of("title", title)
-                    .with("url", Titles.link(filled))
-                    .with("kind", kind(title))
-                    .with("template", filled.equals(template) ? "" : template));
-          }
-        });
+    links.forEach((title, template) -> {
+      String filled =
+          template
+              .replace("{from}", Long.toString(from.toEpochMilli()))
+              .replace("{to}", Long.toString(to.toEpochMilli()));
+      if (!Titles.link(filled).isEmpty()) {
+        safe.add(
+            JsonObject.of("title", title)
+                .with("url", Titles.link(filled))
+                .with("kind", kind(title))
+                .with("template", filled.equals(template) ? "" : template));
+      }
+    });
     return safe;
   }
 

@@ -88,9 +88,8 @@ public final class MapDocument {
         .filter(id -> from.isExplainedByGuess() && !reached.contains(id))
         .flatMap(id -> status.cluster().component(id).stream())
         .filter(cause -> !ComponentText.needs(cause).contains(component.id()))
-        .map(
-            cause ->
-                edge(component, cause.id(), Impact.maybe().word(), true).with("measured", false))
+        .map(cause ->
+            edge(component, cause.id(), Impact.maybe().word(), true).with("measured", false))
         .toList();
   }
 
@@ -132,17 +131,13 @@ public final class MapDocument {
     }
     component
         .group()
-        .ifPresent(
-            group ->
-                group
-                    .members()
-                    .forEach(
-                        member -> {
-                          boolean carries =
-                              !from.own().isHealthy() && !rating(status, member).isHealthy();
-                          edges.add(
-                              edge(component, member, MEMBER, carries).with("measured", false));
-                        }));
+        .ifPresent(group ->
+            group
+                .members()
+                .forEach(member -> {
+                  boolean carries = !from.own().isHealthy() && !rating(status, member).isHealthy();
+                  edges.add(edge(component, member, MEMBER, carries).with("measured", false));
+                }));
     return edges;
   }
 

@@ -31,19 +31,13 @@ final class SetupDocument {
     Map<String, List<Sample>> present = new TreeMap<>();
     if (summary.state() == Summary.State.NO_DATA) {
       live.targets()
-          .forEach(
-              up ->
-                  present
-                      .computeIfAbsent(up.labels().value("job"), job -> new ArrayList<>())
-                      .add(up));
+          .forEach(up ->
+              present.computeIfAbsent(up.labels().value("job"), job -> new ArrayList<>()).add(up));
       for (Component component : summary.status().cluster().components()) {
         jobs(component)
             .filter(job -> !present.containsKey(job))
-            .forEach(
-                job ->
-                    missing
-                        .computeIfAbsent(job, none -> new LinkedHashSet<>())
-                        .add(component.id()));
+            .forEach(job ->
+                missing.computeIfAbsent(job, none -> new LinkedHashSet<>()).add(component.id()));
       }
     }
     return JsonObject.of("name", live.plan().sourceName())

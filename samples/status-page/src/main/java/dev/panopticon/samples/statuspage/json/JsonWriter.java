@@ -42,26 +42,26 @@ final class JsonWriter {
 
   private void value(@Nullable Object value) {
     switch (value) {
-case JsonObject object -> object(object);
-case Collection<?> items -> {
-      json.writeStartArray();
-      items.forEach(this::value);
-      json.writeEndArray();
+      case JsonObject object -> object(object);
+      case Collection<?> items -> {
+        json.writeStartArray();
+        items.forEach(this::value);
+        json.writeEndArray();
+      }
+      case Optional<?> optional -> value(optional.orElse(null));
+      case null -> json.writeNull();
+      default -> plain(value);
     }
-case Optional<?> optional -> value(optional.orElse(null));
-case null -> json.writeNull();
-default -> plain(value);
-}
   }
 
   private void plain(Object value) {
     switch (value) {
-case Boolean is -> json.writeBoolean(is);
-case Number number -> number(number.doubleValue());
-case Duration time -> number(time.toNanos() / 1e9);
-case Rating rating -> json.writeString(rating.word());
-default -> json.writeString(VisibleText.of(value.toString()));
-}
+      case Boolean is -> json.writeBoolean(is);
+      case Number number -> number(number.doubleValue());
+      case Duration time -> number(time.toNanos() / 1e9);
+      case Rating rating -> json.writeString(rating.word());
+      default -> json.writeString(VisibleText.of(value.toString()));
+    }
   }
 
   private void number(double number) {

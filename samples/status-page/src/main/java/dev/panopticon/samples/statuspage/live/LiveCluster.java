@@ -160,11 +160,9 @@ public final class LiveCluster implements AutoCloseable {
   private Panopticon builder() {
     Supplier<Cluster> current = this::beforeRound;
     return plan.verdicts()
-        .map(
-            verdicts ->
-                Panopticon.ofStatus(
-                    current,
-                    cluster -> timer.time(() -> verdicts.read(cluster), ClusterStatus::at)))
+        .map(verdicts ->
+            Panopticon.ofStatus(
+                current, cluster -> timer.time(() -> verdicts.read(cluster), ClusterStatus::at)))
         .orElseGet(() -> Panopticon.of(current, source));
   }
 

@@ -75,9 +75,8 @@ final class PolledSource implements SampleSource {
   private static boolean hasNoData(Snapshot snapshot) {
     return snapshot.isEmpty()
         || snapshot.answers().values().stream()
-            .anyMatch(
-                answer ->
-                    answer instanceof Answer.Failed failed
-                        && failed.trouble() == Answer.Trouble.NO_DATA);
+            .anyMatch(answer ->
+                answer instanceof Answer.Failed failed
+                    && failed.trouble() == Answer.Trouble.NO_DATA);
   }
 }

@@ -58,19 +58,17 @@ public final class ToleranceCache {
         Optional.ofNullable(last).filter(found -> found.votes().equals(votes(status)));
     long renewals =
         similar
-            .map(
-                found ->
-                    Duration.between(found.status().at(), status.at()).abs().dividedBy(RENEWAL))
+            .map(found ->
+                Duration.between(found.status().at(), status.at()).abs().dividedBy(RENEWAL))
             .orElse(Long.MAX_VALUE);
     if (renewals > 0 && !isSearching.getAndSet(true)) {
-      background.execute(
-          () -> {
-            try {
-              exact(status);
-            } finally {
-              isSearching.set(false);
-            }
-          });
+      background.execute(() -> {
+        try {
+          exact(status);
+        } finally {
+          isSearching.set(false);
+        }
+      });
     }
     return renewals < 2 ? similar.map(Found::tolerance) : Optional.empty();
   }

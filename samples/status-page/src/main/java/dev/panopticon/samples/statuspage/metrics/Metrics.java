@@ -74,23 +74,20 @@ public final class Metrics implements Consumer<Round> {
         .help("Duration of rounds, from the fetch to the status")
         .unit(Unit.SECONDS)
         .labelNames(labels(CLUSTER))
-        .callback(
-            took ->
-                shown.forEach(
-                    one ->
-                        took.call(
-                            one.live().rounds(),
-                            seconds(one.live().tookInAll()),
-                            Quantiles.EMPTY,
-                            labels(one))))
+        .callback(took ->
+            shown.forEach(one ->
+                took.call(
+                    one.live().rounds(),
+                    seconds(one.live().tookInAll()),
+                    Quantiles.EMPTY,
+                    labels(one))))
         .register(registry);
     CounterWithCallback.builder()
         .name("panopticon_problems_total")
         .help("Errors in the polling loop or its listeners; see the log")
         .labelNames(labels(CLUSTER))
-        .callback(
-            problems ->
-                shown.forEach(one -> problems.call((double) one.live().problems(), labels(one))))
+        .callback(problems ->
+            shown.forEach(one -> problems.call((double) one.live().problems(), labels(one))))
         .register(registry);
     GaugeWithCallback.builder()
         .name("panopticon_readers")
@@ -107,11 +104,9 @@ public final class Metrics implements Consumer<Round> {
         .name("panopticon_rules_last_reload_successful")
         .help("0 if the changed rule files are invalid, so that older rules are in effect")
         .labelNames(labels(CLUSTER))
-        .callback(
-            gauge ->
-                shown.forEach(
-                    one ->
-                        gauge.call(one.live().rules().problems().isEmpty() ? 1 : 0, labels(one))))
+        .callback(gauge ->
+            shown.forEach(
+                one -> gauge.call(one.live().rules().problems().isEmpty() ? 1 : 0, labels(one))))
         .register(registry);
   }
 
@@ -127,10 +122,8 @@ public final class Metrics implements Consumer<Round> {
         .name("panopticon_alert_delivery_failures_total")
         .help("Requests with alerts that an Alertmanager did not accept")
         .labelNames(labels(CLUSTER))
-        .callback(
-            counter ->
-                eachDelivery(
-                    (state, labels) -> counter.call((double) state.failedRequests(), labels)))
+        .callback(counter ->
+            eachDelivery((state, labels) -> counter.call((double) state.failedRequests(), labels)))
         .register(registry);
   }
 
@@ -181,18 +174,17 @@ public final class Metrics implements Consumer<Round> {
   public void accept(Round round) {
     round
         .transitions()
-        .forEach(
-            transition -> {
-              Subject subject = transition.subject();
-              transitions
-                  .labelValues(
-                      labels(
-                          round.state().cluster(),
-                          subject.isCluster() ? "cluster" : subject.component(),
-                          subject.check(),
-                          transition.now().rating().word()))
-                  .inc();
-            });
+        .forEach(transition -> {
+          Subject subject = transition.subject();
+          transitions
+              .labelValues(
+                  labels(
+                      round.state().cluster(),
+                      subject.isCluster() ? "cluster" : subject.component(),
+                      subject.check(),
+                      transition.now().rating().word()))
+              .inc();
+        });
   }
 
   /**

@@ -80,14 +80,13 @@ final class RatingMetrics implements MultiCollector {
             .toList();
     return Stream.of(RatingSeries.values())
         .filter(series -> !isCompact || series != RatingSeries.VOTES)
-        .map(
-            series -> {
-              GaugeSnapshot.Builder gauge = gauge(series.metric(), series.help());
-              for (ClusterStatus status : rated) {
-                series.forEach(status, (labels, value) -> point(gauge, Labels.of(labels), value));
-              }
-              return gauge;
-            });
+        .map(series -> {
+          GaugeSnapshot.Builder gauge = gauge(series.metric(), series.help());
+          for (ClusterStatus status : rated) {
+            series.forEach(status, (labels, value) -> point(gauge, Labels.of(labels), value));
+          }
+          return gauge;
+        });
   }
 
   private static Labels custom(Map<String, String> labels) {

@@ -29,11 +29,8 @@ public final class CheckText {
         .or(() -> ofOnlyVoter(measured))
         .or(() -> ofAddresses(measured))
         .or(() -> ofHealthyWorkload(measured))
-        .orElseGet(
-            () ->
-                title(status)
-                    + ": "
-                    + measured.summary().replaceFirst(", one more loss is \\w+", ""));
+        .orElseGet(() ->
+            title(status) + ": " + measured.summary().replaceFirst(", one more loss is \\w+", ""));
   }
 
   /** Addresses fail on their own, so their names say more than their number. */
@@ -130,13 +127,12 @@ public final class CheckText {
         .filter(voter -> voter.value().isPresent() && !status.rating().isWorseThan(voter.rating()))
         .max(Comparator.comparingDouble(voter -> Math.abs(voter.value().getAsDouble() - limit)))
         .filter(voter -> !value(check, voter).equals(limitText))
-        .map(
-            voter ->
-                value(check, voter)
-                    + place(check, voter)
-                    + (voter.value().getAsDouble() < limit
-                        ? ", " + limitText + " needed"
-                        : ", the limit is " + limitText));
+        .map(voter ->
+            value(check, voter)
+                + place(check, voter)
+                + (voter.value().getAsDouble() < limit
+                    ? ", " + limitText + " needed"
+                    : ", the limit is " + limitText));
   }
 
   /** Returns the number of a voter in the unit of its check; empty without a number or a unit. */

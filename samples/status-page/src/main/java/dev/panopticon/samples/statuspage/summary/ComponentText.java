@@ -51,15 +51,14 @@ public final class ComponentText {
     return status.troubled().stream()
         .findFirst()
         .filter(check -> check.rating() == status.rating() || status.role() == Role.ROOT_CAUSE)
-        .map(
-            check ->
-                check.isRejected()
-                    ? rejected(status, check)
-                    : status
-                        .fault(check)
-                        .or(() -> heldFault(status, check))
-                        .or(() -> unreachable(status, check))
-                        .orElseGet(() -> rated + " (" + CheckText.title(check) + ")"))
+        .map(check ->
+            check.isRejected()
+                ? rejected(status, check)
+                : status
+                    .fault(check)
+                    .or(() -> heldFault(status, check))
+                    .or(() -> unreachable(status, check))
+                    .orElseGet(() -> rated + " (" + CheckText.title(check) + ")"))
         .orElse(rated);
   }
 
@@ -105,22 +104,20 @@ public final class ComponentText {
   private static Optional<String> unreachable(ComponentStatus status, CheckStatus check) {
     return check
         .votes()
-        .filter(
-            votes ->
-                check.check().isUp()
-                    && check.rating() != Rating.UNKNOWN
-                    && votes.healthy() < votes.expected())
-        .map(
-            votes ->
-                "%s can’t be reached"
-                    .formatted(
-                        votes.healthy() == 0
-                            ? title(status)
-                            : "%d of %d instances of %s"
-                                .formatted(
-                                    votes.expected() - votes.healthy(),
-                                    votes.expected(),
-                                    title(status))));
+        .filter(votes ->
+            check.check().isUp()
+                && check.rating() != Rating.UNKNOWN
+                && votes.healthy() < votes.expected())
+        .map(votes ->
+            "%s can’t be reached"
+                .formatted(
+                    votes.healthy() == 0
+                        ? title(status)
+                        : "%d of %d instances of %s"
+                            .formatted(
+                                votes.expected() - votes.healthy(),
+                                votes.expected(),
+                                title(status))));
   }
 
   /**
@@ -130,12 +127,11 @@ public final class ComponentText {
   public static Optional<CheckStatus> leading(ComponentStatus status) {
     return status.troubled().stream()
         .findFirst()
-        .or(
-            () ->
-                status.checks().stream()
-                    .min(
-                        Comparator.comparing((CheckStatus one) -> one.check().isUp())
-                            .thenComparing(check -> check.check().fault().isEmpty())));
+        .or(() ->
+            status.checks().stream()
+                .min(
+                    Comparator.comparing((CheckStatus one) -> one.check().isUp())
+                        .thenComparing(check -> check.check().fault().isEmpty())));
   }
 
   /** Returns the ids of the dependencies and members of a component. */
@@ -177,11 +173,10 @@ public final class ComponentText {
         .findFirst()
         .or(() -> status.troubled().stream().findFirst().map(this::ofCheck))
         .or(this::calm)
-        .orElseGet(
-            () ->
-                needs(component).isEmpty()
-                    ? "Has no checks."
-                    : "Needs " + titles(needs(component)) + ".");
+        .orElseGet(() ->
+            needs(component).isEmpty()
+                ? "Has no checks."
+                : "Needs " + titles(needs(component)) + ".");
   }
 
   /** Describes a component without a failing check. No single check stands for all of them. */
@@ -231,24 +226,22 @@ public final class ComponentText {
     return Optional.ofNullable(
             summary.round().state().checks().get(Subject.check(component.id(), check.check().id())))
         .map(memory -> memory.standing().get(coming))
-        .map(
-            since ->
-                "%s, for %s. %s from %s."
-                    .formatted(
-                        CheckText.sentence(check),
-                        age(since),
-                        coming == Rating.WARNING ? "A warning" : Words.capital(coming.word()),
-                        Words.duration(check.check().holdTimes().worse())));
+        .map(since ->
+            "%s, for %s. %s from %s."
+                .formatted(
+                    CheckText.sentence(check),
+                    age(since),
+                    coming == Rating.WARNING ? "A warning" : Words.capital(coming.word()),
+                    Words.duration(check.check().holdTimes().worse())));
   }
 
   private String noData() {
     Subject subject = Subject.component(component.id());
     return before(summary.round(), subject)
         .filter(was -> status.rating() == Rating.UNKNOWN)
-        .map(
-            was ->
-                "No data for %s. Last known: %s."
-                    .formatted(age(summary.round().since(subject).orElseThrow().at()), was.word()))
+        .map(was ->
+            "No data for %s. Last known: %s."
+                .formatted(age(summary.round().since(subject).orElseThrow().at()), was.word()))
         .orElse("No data.");
   }
 

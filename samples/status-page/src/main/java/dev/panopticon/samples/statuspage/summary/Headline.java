@@ -177,11 +177,8 @@ public record Headline(String verdict, String text) {
       case STARTING -> "";
       case NO_DATA, NO_ANSWER ->
           ComponentText.before(summary.round(), Subject.cluster())
-              .map(
-                  was ->
-                      was == Rating.CRITICAL
-                          ? "It was critical until then."
-                          : "It worked until then.")
+              .map(was ->
+                  was == Rating.CRITICAL ? "It was critical until then." : "It worked until then.")
               .orElse("This doesn’t mean that it’s down.");
       case RATED ->
           summary.causes().isEmpty()
@@ -198,9 +195,8 @@ public record Headline(String verdict, String text) {
         summary
             .status()
             .component(cause.id())
-            .filter(
-                one ->
-                    one.service() == ServiceState.FAILING || one.service() == ServiceState.DEGRADED)
+            .filter(one ->
+                one.service() == ServiceState.FAILING || one.service() == ServiceState.DEGRADED)
             .isPresent();
     if (!users.isEmpty() && !isSeenByUsers) {
       // Any other first word is an id, which keeps its spelling.

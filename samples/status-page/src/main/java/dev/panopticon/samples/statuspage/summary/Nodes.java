@@ -52,18 +52,16 @@ public final class Nodes {
       cells.keySet().removeIf(name -> !status.isNode(name));
       summary.lost().stream()
           .filter(lost -> lost.components().contains(id))
-          .forEach(
-              lost ->
-                  cells.put(
-                      lost.node(), new Cell(Rating.worst(component.own(), Rating.WARNING), true)));
+          .forEach(lost ->
+              cells.put(
+                  lost.node(), new Cell(Rating.worst(component.own(), Rating.WARNING), true)));
       // The others only report the loss, and have no fault of their own.
       boolean isExplained = summary.lost().stream().anyMatch(lost -> lost.explains().contains(id));
-      cells.forEach(
-          (node, cell) ->
-              ratings.merge(
-                  node,
-                  isExplained && !cell.isSilent() ? Rating.HEALTHY : cell.rating(),
-                  Rating::worst));
+      cells.forEach((node, cell) ->
+          ratings.merge(
+              node,
+              isExplained && !cell.isSilent() ? Rating.HEALTHY : cell.rating(),
+              Rating::worst));
       byComponent.put(id, cells);
     }
     for (Answer answer : status.scenario().snapshot().answers().values()) {

@@ -121,11 +121,10 @@ public final class Summary {
     }
     boolean hasFailed =
         status.scenario().snapshot().answers().values().stream()
-            .anyMatch(
-                answer ->
-                    answer instanceof Answer.Failed failed
-                        && failed.trouble() != Answer.Trouble.NO_DATA
-                        && !failed.isWrongQuery());
+            .anyMatch(answer ->
+                answer instanceof Answer.Failed failed
+                    && failed.trouble() != Answer.Trouble.NO_DATA
+                    && !failed.isWrongQuery());
     return hasFailed || isOfVerdicts(status) ? State.NO_ANSWER : State.NO_DATA;
   }
 
@@ -186,10 +185,9 @@ public final class Summary {
     }
     List<ComponentStatus> symptoms =
         status.components().stream()
-            .filter(
-                one ->
-                    !Collections.disjoint(one.explainedBy(), cause.explains())
-                        || (cause.isNodes() && cause.explains().contains(one.component().id())))
+            .filter(one ->
+                !Collections.disjoint(one.explainedBy(), cause.explains())
+                    || (cause.isNodes() && cause.explains().contains(one.component().id())))
             .toList();
     if (symptoms.isEmpty()) {
       return name + " is a cause because nothing else that is measured explains its fault.";
@@ -328,14 +326,12 @@ public final class Summary {
         round.state().maintenance().stream().filter(one -> one.isActive(status.at())).toList();
     return cause.isNodes()
         ? cause.nodes().stream()
-            .allMatch(
-                node ->
-                    active.stream()
-                        .anyMatch(
-                            one ->
-                                one.nodes().stream()
-                                    .map(status::nodeName)
-                                    .anyMatch(node::equalsIgnoreCase)))
+            .allMatch(node ->
+                active.stream()
+                    .anyMatch(one ->
+                        one.nodes().stream()
+                            .map(status::nodeName)
+                            .anyMatch(node::equalsIgnoreCase)))
         : active.stream().anyMatch(one -> one.components().contains(cause.id()));
   }
 

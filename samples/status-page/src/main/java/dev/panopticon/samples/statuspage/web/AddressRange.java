@@ -24,9 +24,8 @@ record AddressRange(InetAddress base, int bits) {
       return Optional.empty();
     }
     return address(parts[0])
-        .map(
-            base ->
-                new AddressRange(base, parts.length == 1 ? size(base) : Integer.parseInt(parts[1])))
+        .map(base ->
+            new AddressRange(base, parts.length == 1 ? size(base) : Integer.parseInt(parts[1])))
         .filter(range -> range.bits() <= size(range.base()));
   }
 

@@ -164,10 +164,8 @@ public final class OperatorApi {
         .filter(cause -> cause.id().equals(id))
         .findFirst()
         .map(Summary::acknowledged)
-        .orElseThrow(
-            () ->
-                new RequestException(
-                    409, "'%s' is not a cause now: it may have ended".formatted(id)));
+        .orElseThrow(() ->
+            new RequestException(409, "'%s' is not a cause now: it may have ended".formatted(id)));
   }
 
   private static Duration hours(String text) {

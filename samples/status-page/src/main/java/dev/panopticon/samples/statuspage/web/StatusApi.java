@@ -247,15 +247,13 @@ public final class StatusApi {
     return archive
         .incidents()
         .find(id)
-        .map(
-            incident ->
-                IncidentReport.of(archive, live.status(), incident, live.now(), live.graphs()))
-        .orElseThrow(
-            () ->
-                new RequestException(
-                    404,
-                    "there is no incident '%s'; incidents are kept for %d days"
-                        .formatted(id, Archive.KEPT.toDays())));
+        .map(incident ->
+            IncidentReport.of(archive, live.status(), incident, live.now(), live.graphs()))
+        .orElseThrow(() ->
+            new RequestException(
+                404,
+                "there is no incident '%s'; incidents are kept for %d days"
+                    .formatted(id, Archive.KEPT.toDays())));
   }
 
   JsonObject news(QueryParameters parameters) {

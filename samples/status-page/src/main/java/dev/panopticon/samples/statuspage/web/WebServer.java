@@ -54,14 +54,13 @@ public final class WebServer implements AutoCloseable {
   /** Returns a server that is not started yet. */
   static Javalin create(WebServerConfig door, ApiRoutes api, Metrics metrics) {
     RequestGuard guard = new RequestGuard(door, metrics::countFailedLogin);
-    return Javalin.create(
-        config -> {
-          listen(config, door);
-          api.addTo(config.routes, guard);
-          read(config.routes, METRICS, ctx -> metrics(ctx, metrics));
-          route(config, guard, door.prefix());
-          refuse(config);
-        });
+    return Javalin.create(config -> {
+      listen(config, door);
+      api.addTo(config.routes, guard);
+      read(config.routes, METRICS, ctx -> metrics(ctx, metrics));
+      route(config, guard, door.prefix());
+      refuse(config);
+    });
   }
 
   private static void listen(JavalinConfig config, WebServerConfig door) {
@@ -73,18 +72,17 @@ public final class WebServer implements AutoCloseable {
     config.http.prefer405over404 = true;
     config.jetty.threadPool = new QueuedThreadPool(THREADS);
     config.jetty.modifyServer(server -> server.setErrorHandler(new JsonErrorHandler()));
-    config.jetty.addConnector(
-        (server, http) -> {
-          HttpConfiguration ours = new HttpConfiguration(http);
-          ours.setSendServerVersion(false);
-          if (!door.prefix().isEmpty()) {
-            ours.addCustomizer((request, headers) -> withoutPrefix(request, door.prefix()));
-          }
-          ServerConnector connector = new ServerConnector(server, connections(ours, door));
-          connector.setHost(door.host());
-          connector.setPort(door.port());
-          return connector;
-        });
+    config.jetty.addConnector((server, http) -> {
+      HttpConfiguration ours = new HttpConfiguration(http);
+      ours.setSendServerVersion(false);
+      if (!door.prefix().isEmpty()) {
+        ours.addCustomizer((request, headers) -> withoutPrefix(request, door.prefix()));
+      }
+      ServerConnector connector = new ServerConnector(server, connections(ours, door));
+      connector.setHost(door.host());
+      connector.setPort(door.port());
+      return connector;
+    });
   }
 
   /** Some proxies remove the prefix themselves, and probes never have it. */

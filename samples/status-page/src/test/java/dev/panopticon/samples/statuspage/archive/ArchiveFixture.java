@@ -44,13 +44,12 @@ abstract class ArchiveFixture {
 
   static List<String> spans(Archive archive, Subject subject, long from, long to) {
     return archive.ratings().spans(subject, at(from), at(to)).stream()
-        .map(
-            span ->
-                "%d-%d %s"
-                    .formatted(
-                        Duration.between(NOON, span.from()).toSeconds(),
-                        Duration.between(NOON, span.to()).toSeconds(),
-                        span.rating()))
+        .map(span ->
+            "%d-%d %s"
+                .formatted(
+                    Duration.between(NOON, span.from()).toSeconds(),
+                    Duration.between(NOON, span.to()).toSeconds(),
+                    span.rating()))
         .toList();
   }
 }

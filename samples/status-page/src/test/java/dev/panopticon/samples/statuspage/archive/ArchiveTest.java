@@ -194,13 +194,12 @@ class ArchiveTest extends ArchiveFixture {
 
       assertThat(archive.numbers().lines(Subject.check("disk", "c"), at(0), at(60)))
           .hasSize(1)
-          .allSatisfy(
-              (voter, points) ->
-                  assertThat(points)
-                      .containsExactly(
-                          new VoterValueRepository.Point(at(0), 3),
-                          new VoterValueRepository.Point(at(5), 0),
-                          new VoterValueRepository.Point(at(10), 2)));
+          .allSatisfy((voter, points) ->
+              assertThat(points)
+                  .containsExactly(
+                      new VoterValueRepository.Point(at(0), 3),
+                      new VoterValueRepository.Point(at(5), 0),
+                      new VoterValueRepository.Point(at(10), 2)));
       assertThat(archive.ratings().changes(Subject.check("disk", "c"), 10))
           .extracting(RatingRepository.Changed::rating)
           .containsExactly("warning", "critical", "healthy");

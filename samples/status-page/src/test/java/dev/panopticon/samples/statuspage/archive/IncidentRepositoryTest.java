@@ -153,15 +153,14 @@ class IncidentRepositoryTest {
 
   private static List<String> describe(List<Incident> incidents) {
     return incidents.stream()
-        .map(
-            one ->
-                "%s %s %s %s-%s"
-                    .formatted(
-                        one.id(),
-                        one.peak().rootCauses(),
-                        one.peak().rating().word(),
-                        second(one.from()),
-                        one.to().map(IncidentRepositoryTest::second).orElse("")))
+        .map(one ->
+            "%s %s %s %s-%s"
+                .formatted(
+                    one.id(),
+                    one.peak().rootCauses(),
+                    one.peak().rating().word(),
+                    second(one.from()),
+                    one.to().map(IncidentRepositoryTest::second).orElse("")))
         .toList();
   }
 

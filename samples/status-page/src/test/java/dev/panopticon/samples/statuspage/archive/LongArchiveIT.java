@@ -33,12 +33,11 @@ class LongArchiveIT extends ArchiveFixture {
                   .lines(Subject.check("disk", "c"), at(0), at(STEP_SECONDS * 1200))
                   .values())
           .singleElement()
-          .satisfies(
-              points ->
-                  assertThat(points)
-                      .hasSizeLessThanOrEqualTo(501)
-                      .isSortedAccordingTo(Comparator.comparing(VoterValueRepository.Point::at))
-                      .contains(new VoterValueRepository.Point(at(STEP_SECONDS * spike), 0)));
+          .satisfies(points ->
+              assertThat(points)
+                  .hasSizeLessThanOrEqualTo(501)
+                  .isSortedAccordingTo(Comparator.comparing(VoterValueRepository.Point::at))
+                  .contains(new VoterValueRepository.Point(at(STEP_SECONDS * spike), 0)));
     }
   }
 

@@ -120,11 +120,10 @@ class RecordedHistoryTest {
         .map(IncidentRepository.Incident::peak)
         .filteredOn(peak -> !peak.rootCauses().equals(List.of("source")))
         .singleElement()
-        .satisfies(
-            peak -> {
-              assertThat(peak.rootCauses()).containsExactly("disk");
-              assertThat(peak.rating()).isEqualTo(Rating.WARNING);
-            });
+        .satisfies(peak -> {
+          assertThat(peak.rootCauses()).containsExactly("disk");
+          assertThat(peak.rating()).isEqualTo(Rating.WARNING);
+        });
   }
 
   @Test

@@ -52,12 +52,11 @@ public final class SimulatedDisk {
   }
 
   private void forEachTable(String statement) {
-    database.write(
-        () -> {
-          for (String table : tables) {
-            database.update(statement.formatted(table));
-          }
-        });
+    database.write(() -> {
+      for (String table : tables) {
+        database.update(statement.formatted(table));
+      }
+    });
   }
 
   /** Opens the archive, as a page does when it starts. */

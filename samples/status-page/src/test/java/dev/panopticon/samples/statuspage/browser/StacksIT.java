@@ -137,9 +137,9 @@ class StacksIT {
               .page()
               .evaluate(
                   """
-              async () => (await import("/js/pages/incident.js")).headlineOf(
-                { headline: "Redis is down or refuses connections", to: "x", length: 60, removed: [] })
-              """);
+                  async () => (await import("/js/pages/incident.js")).headlineOf(
+                    { headline: "Redis is down or refuses connections", to: "x", length: 60, removed: [] })
+                  """);
       assertThat((String) headline).endsWith(": Redis is down or refuses connections");
       visit.assertQuiet();
     }

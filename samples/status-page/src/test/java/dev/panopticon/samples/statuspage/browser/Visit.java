@@ -48,19 +48,17 @@ final class Visit implements AutoCloseable {
   Visit(BrowserContext context, URI origin) {
     this.context = context;
     this.origin = origin;
-    context.onRequest(
-        request -> {
-          if (!request.url().startsWith(origin + "/")) {
-            strangers.add(request.url());
-          }
-        });
+    context.onRequest(request -> {
+      if (!request.url().startsWith(origin + "/")) {
+        strangers.add(request.url());
+      }
+    });
     page = context.newPage();
-    page.onConsoleMessage(
-        message -> {
-          if (List.of("error", "warning").contains(message.type())) {
-            complaints.add(message.text() + " at " + message.location());
-          }
-        });
+    page.onConsoleMessage(message -> {
+      if (List.of("error", "warning").contains(message.type())) {
+        complaints.add(message.text() + " at " + message.location());
+      }
+    });
     page.onPageError(complaints::add);
   }
 
@@ -113,13 +111,13 @@ final class Visit implements AutoCloseable {
         at(selector)
             .evaluateAll(
                 """
-            all => new Promise(resolve => {
-              const observer = new IntersectionObserver(seen =>
-                  resolve(seen.filter(one => one.intersectionRatio > 0.98).length));
-              all.forEach(one => observer.observe(one));
-              if (all.length === 0) resolve(0);
-            })
-            """);
+                all => new Promise(resolve => {
+                  const observer = new IntersectionObserver(seen =>
+                      resolve(seen.filter(one => one.intersectionRatio > 0.98).length));
+                  all.forEach(one => observer.observe(one));
+                  if (all.length === 0) resolve(0);
+                })
+                """);
   }
 
   /**

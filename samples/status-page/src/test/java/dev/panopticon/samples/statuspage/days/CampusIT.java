@@ -88,13 +88,12 @@ class CampusIT {
       throws Exception {
     List<String> pages =
         alertsAt(time).stream()
-            .filter(
-                alert ->
-                    ((Map<?, ?>) alert.get("labels"))
-                        .entrySet()
-                        .containsAll(
-                            Map.of("team", team, "component", component, "severity", "critical")
-                                .entrySet()))
+            .filter(alert ->
+                ((Map<?, ?>) alert.get("labels"))
+                    .entrySet()
+                    .containsAll(
+                        Map.of("team", team, "component", component, "severity", "critical")
+                            .entrySet()))
             .map(alert -> String.valueOf(alert.get("annotations")))
             .toList();
 

@@ -104,9 +104,8 @@ final class EvaluatedDay {
     return result instanceof Result.Vector vector
         ? Answer.of(
             vector.elements().stream()
-                .map(
-                    one ->
-                        new Sample(Labels.of(one.labels().pairs()), one.value(), one.sampledAt()))
+                .map(one ->
+                    new Sample(Labels.of(one.labels().pairs()), one.value(), one.sampledAt()))
                 .toList())
         : Answer.rejected(((Result.Refusal) result).reason());
   }

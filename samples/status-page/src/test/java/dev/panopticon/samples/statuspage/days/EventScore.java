@@ -108,15 +108,12 @@ final class EventScore {
   /** Returns a line for each round, with its rating and root causes. */
   String course() {
     return views.stream()
-        .map(
-            one ->
-                "%+5d s %s %s%n"
-                    .formatted(
-                        one.at() - event.start(),
-                        one.rating(),
-                        one.causes().stream()
-                            .map(cause -> cause.id() + " " + cause.rating())
-                            .toList()))
+        .map(one ->
+            "%+5d s %s %s%n"
+                .formatted(
+                    one.at() - event.start(),
+                    one.rating(),
+                    one.causes().stream().map(cause -> cause.id() + " " + cause.rating()).toList()))
         .collect(Collectors.joining());
   }
 
@@ -158,27 +155,22 @@ final class EventScore {
   private boolean hasAlarmInNextEvent() {
     return lane.events().stream()
         .filter(next -> next.start() == event.until())
-        .anyMatch(
-            next ->
-                steps(next).stream()
-                    .anyMatch(
-                        step ->
-                            worse(step.before().whole(), step.round().whole()).stream()
-                                .anyMatch(
-                                    cause ->
-                                        !next.isGuilty(cause.id())
-                                            && takesEffect(step, cause.id()))));
+        .anyMatch(next ->
+            steps(next).stream()
+                .anyMatch(step ->
+                    worse(step.before().whole(), step.round().whole()).stream()
+                        .anyMatch(
+                            cause -> !next.isGuilty(cause.id()) && takesEffect(step, cause.id()))));
   }
 
   private static boolean takesEffect(Step step, String part) {
     return step.leftOver().entrySet().stream()
         .filter(left -> left.getKey().part().equals(part))
-        .anyMatch(
-            left -> {
-              Rating now = step.round().checks().getOrDefault(left.getKey(), HEALTHY);
-              return now.isWorseThan(step.before().checks().getOrDefault(left.getKey(), HEALTHY))
-                  && !now.isWorseThan(left.getValue());
-            });
+        .anyMatch(left -> {
+          Rating now = step.round().checks().getOrDefault(left.getKey(), HEALTHY);
+          return now.isWorseThan(step.before().checks().getOrDefault(left.getKey(), HEALTHY))
+              && !now.isWorseThan(left.getValue());
+        });
   }
 
   private static List<Blamed> worse(View before, View now) {
@@ -230,10 +222,9 @@ final class EventScore {
     List<Event> origins =
         lane.events().stream()
             .filter(one -> one.start() < of.start())
-            .filter(
-                one ->
-                    (one.start() <= began && began < one.until())
-                        || (one.isOutage() && one.start() > lastBetter.getAsLong()))
+            .filter(one ->
+                (one.start() <= began && began < one.until())
+                    || (one.isOutage() && one.start() > lastBetter.getAsLong()))
             .toList();
     return !origins.isEmpty()
         && (rating != CRITICAL

@@ -28,18 +28,16 @@ final class ExpectedPages {
         .assertThat(lane.events())
         .filteredOn(event -> event.name().endsWith("power"))
         .hasSize(3)
-        .map(
-            event ->
-                rounds.stream()
-                    .flatMap(round -> round.state().incidents().stream())
-                    .filter(one -> !one.alerts().isEmpty())
-                    .filter(
-                        one ->
-                            one.since().getEpochSecond() >= event.start()
-                                && one.since().getEpochSecond() < event.until())
-                    .map(Incident::id)
-                    .distinct()
-                    .toList())
+        .map(event ->
+            rounds.stream()
+                .flatMap(round -> round.state().incidents().stream())
+                .filter(one -> !one.alerts().isEmpty())
+                .filter(one ->
+                    one.since().getEpochSecond() >= event.start()
+                        && one.since().getEpochSecond() < event.until())
+                .map(Incident::id)
+                .distinct()
+                .toList())
         .allMatch(ids -> ids.size() == 1 && ids.get(0).endsWith(Cause.NODES));
   }
 
@@ -82,9 +80,8 @@ final class ExpectedPages {
   private static RecordedPager deliver(List<Round> rounds, String from, String to) {
     return new RecordedPager(
         rounds.stream()
-            .filter(
-                one ->
-                    !one.status().at().isBefore(time(from)) && !one.status().at().isAfter(time(to)))
+            .filter(one ->
+                !one.status().at().isBefore(time(from)) && !one.status().at().isAfter(time(to)))
             .toList());
   }
 

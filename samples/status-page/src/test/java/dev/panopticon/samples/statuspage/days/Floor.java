@@ -53,23 +53,20 @@ final class Floor {
     Optional<Instant> ours =
         rounds.stream()
             .filter(round -> round.status().at().isAfter(start))
-            .filter(
-                round ->
-                    pages(round)
-                        .anyMatch(one -> team.isEmpty() || team.equals(one.labels().get("team"))))
+            .filter(round ->
+                pages(round)
+                    .anyMatch(one -> team.isEmpty() || team.equals(one.labels().get("team"))))
             .map(round -> round.status().at())
             .findFirst();
     return PlainAlerts.firstPage(active.subMap(active.floorKey(start), true, repair, true))
-        .filter(
-            plain ->
-                ours.filter(at -> !at.isAfter(plain.plus(PlainAlerts.ALLOWED_DELAY))).isEmpty())
-        .map(
-            plain ->
-                "plain alerts page after %d s, and we page %s"
-                    .formatted(
-                        Duration.between(start, plain).toSeconds(),
-                        ours.map(at -> "after " + Duration.between(start, at).toSeconds() + " s")
-                            .orElse("never")));
+        .filter(plain ->
+            ours.filter(at -> !at.isAfter(plain.plus(PlainAlerts.ALLOWED_DELAY))).isEmpty())
+        .map(plain ->
+            "plain alerts page after %d s, and we page %s"
+                .formatted(
+                    Duration.between(start, plain).toSeconds(),
+                    ours.map(at -> "after " + Duration.between(start, at).toSeconds() + " s")
+                        .orElse("never")));
   }
 
   /** An alert that only waits for its end is no page for a later outage. */
@@ -77,12 +74,11 @@ final class Floor {
     return round.state().incidents().stream()
         .flatMap(incident -> incident.alerts().stream())
         .filter(alert -> alert.severity() == Rating.CRITICAL)
-        .filter(
-            alert ->
-                round
-                    .status()
-                    .component(alert.component())
-                    .filter(one -> one.rating() == Rating.CRITICAL)
-                    .isPresent());
+        .filter(alert ->
+            round
+                .status()
+                .component(alert.component())
+                .filter(one -> one.rating() == Rating.CRITICAL)
+                .isPresent());
   }
 }

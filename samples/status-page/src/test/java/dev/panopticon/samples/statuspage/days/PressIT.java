@@ -80,27 +80,24 @@ class PressIT {
     assertThat(floor.shortfall(at(from), at(to), team)).isEmpty();
     assertThat(last.state().incidents())
         .flatMap(incident -> incident.alerts())
-        .anyMatch(
-            alert ->
-                alert.severity() == Rating.CRITICAL
-                    && team.equals(alert.labels().get("team"))
-                    && (guilty.isEmpty() || alert.component().equals(guilty)));
+        .anyMatch(alert ->
+            alert.severity() == Rating.CRITICAL
+                && team.equals(alert.labels().get("team"))
+                && (guilty.isEmpty() || alert.component().equals(guilty)));
   }
 
   @Test
   void noTeam_isBlamedForTheFaultOfAnother() {
     assertThat(rounds)
         .map(Round::status)
-        .allSatisfy(
-            status ->
-                assertThat(status.components())
-                    .filteredOn(one -> !team(status, one.component().id()).isEmpty())
-                    .allSatisfy(
-                        one ->
-                            assertThat(one.explainedBy())
-                                .map(cause -> team(status, cause))
-                                .as("%s at %s", one.component().id(), status.at())
-                                .isSubsetOf("", team(status, one.component().id()))));
+        .allSatisfy(status ->
+            assertThat(status.components())
+                .filteredOn(one -> !team(status, one.component().id()).isEmpty())
+                .allSatisfy(one ->
+                    assertThat(one.explainedBy())
+                        .map(cause -> team(status, cause))
+                        .as("%s at %s", one.component().id(), status.at())
+                        .isSubsetOf("", team(status, one.component().id()))));
   }
 
   @ParameterizedTest

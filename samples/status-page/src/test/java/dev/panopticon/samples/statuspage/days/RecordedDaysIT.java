@@ -113,11 +113,9 @@ class RecordedDaysIT {
 
   @AfterAll
   static void printScores() {
-    VERDICTS.forEach(
-        (day, all) ->
-            System.out.printf(
-                "%s: %d of %d right%n",
-                day, Collections.frequency(all, Verdict.RIGHT), all.size()));
+    VERDICTS.forEach((day, all) ->
+        System.out.printf(
+            "%s: %d of %d right%n", day, Collections.frequency(all, Verdict.RIGHT), all.size()));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -210,10 +208,9 @@ class RecordedDaysIT {
       String id = lane.day() + "/" + event.id();
       List<ClusterStatus> failing =
           statuses.stream()
-              .filter(
-                  one ->
-                      one.at().getEpochSecond() >= event.start()
-                          && one.at().getEpochSecond() < event.repair())
+              .filter(one ->
+                  one.at().getEpochSecond() >= event.start()
+                      && one.at().getEpochSecond() < event.repair())
               .filter(one -> !one.rating().isHealthy())
               .toList();
       if (REASONS.containsKey(id)) {
@@ -228,9 +225,8 @@ class RecordedDaysIT {
             .as(id)
             .isNotEmpty()
             .map(one -> sentences(one, source))
-            .allSatisfy(
-                causes ->
-                    assertThat(causes).singleElement().asString().contains(SINGLE_CAUSES.get(id)));
+            .allSatisfy(causes ->
+                assertThat(causes).singleElement().asString().contains(SINGLE_CAUSES.get(id)));
       }
     }
   }

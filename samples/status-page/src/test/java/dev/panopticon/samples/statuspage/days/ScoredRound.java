@@ -103,12 +103,11 @@ record ScoredRound(
       return whole();
     }
     Map<String, Rating> fresh = new LinkedHashMap<>();
-    checks.forEach(
-        (check, now) -> {
-          if (now.isWorseThan(leftOver.getOrDefault(check, HEALTHY))) {
-            fresh.merge(check.part(), now, Rating::worst);
-          }
-        });
+    checks.forEach((check, now) -> {
+      if (now.isWorseThan(leftOver.getOrDefault(check, HEALTHY))) {
+        fresh.merge(check.part(), now, Rating::worst);
+      }
+    });
     List<Blamed> found = new ArrayList<>();
     Set<String> explained = new HashSet<>();
     Set<String> hidden = new HashSet<>();

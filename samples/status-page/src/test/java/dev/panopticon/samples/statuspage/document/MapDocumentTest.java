@@ -54,14 +54,13 @@ class MapDocumentTest {
     JsonNode map = JsonMapper.shared().readTree(MapDocument.of(status, written).print());
 
     assertThat(map.path("edges"))
-        .map(
-            edge ->
-                "%s>%s %s %s"
-                    .formatted(
-                        edge.path("from").asString(),
-                        edge.path("to").asString(),
-                        edge.path("measured").asBoolean() ? "call" : "guess",
-                        edge.path("carries").asBoolean()))
+        .map(edge ->
+            "%s>%s %s %s"
+                .formatted(
+                    edge.path("from").asString(),
+                    edge.path("to").asString(),
+                    edge.path("measured").asBoolean() ? "call" : "guess",
+                    edge.path("carries").asBoolean()))
         .containsExactlyInAnyOrder(
             "a>b call true", "b>db call true", "a>cache guess false", "b>cache guess false");
   }

@@ -279,18 +279,17 @@ class MorningAfterTest {
     List<String> settings =
         CheckTuning.read(RuleFiles.explain(file, Map.of())).get("api/errors").stream()
             .map(MorningAfterTest::json)
-            .map(
-                one ->
-                    "%s %s=%s %s"
-                        .formatted(
-                            one.path("key").asString(),
-                            one.path("parameter").asString(),
-                            one.path("value").asString(),
-                            (one.path("include").asString().isEmpty()
-                                    ? one.path("origin")
-                                    : one.path("include"))
-                                .asString()
-                                .replace(file.toString(), "c.yaml")))
+            .map(one ->
+                "%s %s=%s %s"
+                    .formatted(
+                        one.path("key").asString(),
+                        one.path("parameter").asString(),
+                        one.path("value").asString(),
+                        (one.path("include").asString().isEmpty()
+                                ? one.path("origin")
+                                : one.path("include"))
+                            .asString()
+                            .replace(file.toString(), "c.yaml")))
             .toList();
 
     assertThat(settings)

@@ -72,11 +72,10 @@ class LiveClusterTest {
                 new LiveCluster.Plan(
                     Path.of("swarm-cluster.yaml"),
                     rules,
-                    SampleFeed.ofFiles(
-                        queries -> {
-                          asked.countDown();
-                          return new Snapshot(clock.instant(), Map.of());
-                        }),
+                    SampleFeed.ofFiles(queries -> {
+                      asked.countDown();
+                      return new Snapshot(clock.instant(), Map.of());
+                    }),
                     Duration.ofHours(1),
                     clock),
                 all,

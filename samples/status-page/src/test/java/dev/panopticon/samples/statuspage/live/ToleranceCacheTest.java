@@ -31,10 +31,9 @@ class ToleranceCacheTest {
   private Optional<Integer> survived(Cluster cluster, int minute, int down) {
     List<Sample> up =
         IntStream.range(0, NODES)
-            .mapToObj(
-                node ->
-                    Sample.of(
-                        Labels.of("up", "job", "db", "instance", "n" + node), node < down ? 0 : 1))
+            .mapToObj(node ->
+                Sample.of(
+                    Labels.of("up", "job", "db", "instance", "n" + node), node < down ? 0 : 1))
             .toList();
     Snapshot snapshot =
         new Snapshot(

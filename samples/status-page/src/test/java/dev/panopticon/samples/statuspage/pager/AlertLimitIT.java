@@ -41,13 +41,13 @@ import tools.jackson.databind.json.JsonMapper;
 class AlertLimitIT {
   private static final String RULES =
       """
-    panopticon: 1
-    cluster: shop
-    by: []
-    components:
-      cache: { checks: { c: { query: load, healthy: value < 1, else: warning } } }
-      web: { checks: { c: { query: load, healthy: value < 2 } } }
-    """;
+      panopticon: 1
+      cluster: shop
+      by: []
+      components:
+        cache: { checks: { c: { query: load, healthy: value < 1, else: warning } } }
+        web: { checks: { c: { query: load, healthy: value < 2 } } }
+      """;
 
   private final StatusTracker tracker = StatusTracker.create();
   private Instant now = Instant.now().minusSeconds(60);

@@ -163,12 +163,12 @@ class BadNightsTest {
 
   private static String probe(String link, String labels) {
     return """
-          probes:
-            extends: classpath:blackbox.yaml
-            with: { probe_targets: 1 }
-            depends-on: { web: %s }
-            labels: { %s }
-        """
+      probes:
+        extends: classpath:blackbox.yaml
+        with: { probe_targets: 1 }
+        depends-on: { web: %s }
+        labels: { %s }
+    """
         .formatted(link, labels);
   }
 
@@ -217,11 +217,10 @@ class BadNightsTest {
               .ints(16, 0, words.size())
               .mapToObj(words::get)
               .collect(Collectors.joining(" "));
-      softly.check(
-          () -> {
-            Night night = new Night(SHOP).play(script);
-            assertThat(night.ofPage).as(script).isEqualTo(night.ofLibrary);
-          });
+      softly.check(() -> {
+        Night night = new Night(SHOP).play(script);
+        assertThat(night.ofPage).as(script).isEqualTo(night.ofLibrary);
+      });
     }
     softly.assertAll();
   }
@@ -331,9 +330,8 @@ class BadNightsTest {
       Round round = state.step(rules, snapshot).orElseThrow();
       state = round.state();
       round.incidentEvents().stream()
-          .filter(
-              one ->
-                  one.kind() == IncidentEvent.Kind.OPENED || one.kind() == IncidentEvent.Kind.WORSE)
+          .filter(one ->
+              one.kind() == IncidentEvent.Kind.OPENED || one.kind() == IncidentEvent.Kind.WORSE)
           .forEach(this::receive);
       page.poll(rules, snapshot);
       if (hasSameAlerts) {

@@ -93,33 +93,33 @@ class FreshFaultsTest {
       delimiter = '|',
       textBlock =
           """
-      a timeout after the repair       | answers=00 15 requests=00 90 answers=11 requests=11 45 requests=? 30 requests=11 300 | store critical, web critical
-      a symptom that outlasts it       | answers=00 15 requests=00 90 answers=11 900                   | store critical, web critical
-      a held rating after a restart    | requests=00 90 requests=11 restart 300                        | web critical
-      a remembered vote after one      | requests=00 90 requests=22 restart 300                        | web critical
-      a measured fault after one       | requests=00 90 restart 300                                    | web critical, web critical
-      a warning that is only held      | requests=00 routes=00 90 requests=11 routes=11 400            | web critical
-      a warning that is measured       | requests=00 routes=00 90 requests=11 400                      | web critical, web warning
-      a range runs empty               | answers=00 90 acknowledge 300 rejected=-- 300                 | store critical
-      without a check of liveness      | leader=00 90 acknowledge 300 rejected=-- 300                  | store critical
-      in a component of trends         | answers=00 90 acknowledge 300 growth=-- 300                   | store critical
-      for one of its instances         | answers=01 90 acknowledge 300 growth=-1 300 answers=11 60 growth=11 60 | store warning
-      a long range of one instance     | answers=01 900 rejected=-1 300                                | store warning
-      it fills after the repair        | answers=00 300 rejected=-- 90 answers=11 60 rejected=11 90    | store critical
-      it never fills again             | answers=00 300 rejected=-- 90 answers=11 300                  | store critical, store unknown
-      another instance falls silent    | answers=01 90 acknowledge 300 rejected=1- 300                 | store warning, store warning
-      another instance has a fault     | answers=01 90 acknowledge 300 rejected=-0 300                 | store warning, store warning
-      a pause just after a restart     | disk=00 120 reboot disk=11 30 disk=00 200                     | store critical
-      users give up within a hold time | orders=00 30 orders=22 300                                    | web critical
-      they stay away after a silence   | orders=00 120 orders=22 take-web 900                          | web critical, web critical
-      a new warning during a recovery  | requests=00 90 take-web 30 requests=11 routes=00 400          | web critical, web warning
-      that recovery does not last      | requests=00 90 take-web 30 requests=11 routes=00 60 requests=00 90 | web critical, web critical
-      a gap hides a repair             | up=00 traffic=00 300 up=? traffic=? 60 up=11 traffic=00 90 traffic=11 300 | mail critical, source unknown
-      a gap comes just before a repair | up=00 traffic=00 300 up=? traffic=? 60 up=00 traffic=00 15 up=11 90 traffic=11 300 | mail critical
-      traffic stays away after both    | up=00 traffic=00 300 up=? traffic=? 60 up=11 traffic=00 210   | mail critical, source unknown, mail critical
-      it is lost in a later gap        | up=00 300 up=11 120 up=? traffic=? 120 up=11 traffic=00 105   | mail critical, source unknown, mail critical
-      silence without an outage        | rejected=-- 90                                                | store unknown
-      """)
+          a timeout after the repair       | answers=00 15 requests=00 90 answers=11 requests=11 45 requests=? 30 requests=11 300 | store critical, web critical
+          a symptom that outlasts it       | answers=00 15 requests=00 90 answers=11 900                   | store critical, web critical
+          a held rating after a restart    | requests=00 90 requests=11 restart 300                        | web critical
+          a remembered vote after one      | requests=00 90 requests=22 restart 300                        | web critical
+          a measured fault after one       | requests=00 90 restart 300                                    | web critical, web critical
+          a warning that is only held      | requests=00 routes=00 90 requests=11 routes=11 400            | web critical
+          a warning that is measured       | requests=00 routes=00 90 requests=11 400                      | web critical, web warning
+          a range runs empty               | answers=00 90 acknowledge 300 rejected=-- 300                 | store critical
+          without a check of liveness      | leader=00 90 acknowledge 300 rejected=-- 300                  | store critical
+          in a component of trends         | answers=00 90 acknowledge 300 growth=-- 300                   | store critical
+          for one of its instances         | answers=01 90 acknowledge 300 growth=-1 300 answers=11 60 growth=11 60 | store warning
+          a long range of one instance     | answers=01 900 rejected=-1 300                                | store warning
+          it fills after the repair        | answers=00 300 rejected=-- 90 answers=11 60 rejected=11 90    | store critical
+          it never fills again             | answers=00 300 rejected=-- 90 answers=11 300                  | store critical, store unknown
+          another instance falls silent    | answers=01 90 acknowledge 300 rejected=1- 300                 | store warning, store warning
+          another instance has a fault     | answers=01 90 acknowledge 300 rejected=-0 300                 | store warning, store warning
+          a pause just after a restart     | disk=00 120 reboot disk=11 30 disk=00 200                     | store critical
+          users give up within a hold time | orders=00 30 orders=22 300                                    | web critical
+          they stay away after a silence   | orders=00 120 orders=22 take-web 900                          | web critical, web critical
+          a new warning during a recovery  | requests=00 90 take-web 30 requests=11 routes=00 400          | web critical, web warning
+          that recovery does not last      | requests=00 90 take-web 30 requests=11 routes=00 60 requests=00 90 | web critical, web critical
+          a gap hides a repair             | up=00 traffic=00 300 up=? traffic=? 60 up=11 traffic=00 90 traffic=11 300 | mail critical, source unknown
+          a gap comes just before a repair | up=00 traffic=00 300 up=? traffic=? 60 up=00 traffic=00 15 up=11 90 traffic=11 300 | mail critical
+          traffic stays away after both    | up=00 traffic=00 300 up=? traffic=? 60 up=11 traffic=00 210   | mail critical, source unknown, mail critical
+          it is lost in a later gap        | up=00 300 up=11 120 up=? traffic=? 120 up=11 traffic=00 105   | mail critical, source unknown, mail critical
+          silence without an outage        | rejected=-- 90                                                | store unknown
+          """)
   void script_givesThesePages(String name, String script, String expected) {
     play(script);
     assertThat(String.join(", ", pages)).isEqualTo(expected);
@@ -196,10 +196,9 @@ class FreshFaultsTest {
     alertmanager.restart(true);
     pager
         .openAlerts()
-        .forEach(
-            alert ->
-                pager.receive(
-                    new Notification(Routing.DOCUMENTED.group(alert), Set.of(), Set.of(alert))));
+        .forEach(alert ->
+            pager.receive(
+                new Notification(Routing.DOCUMENTED.group(alert), Set.of(), Set.of(alert))));
     page.setRunning(true);
   }
 

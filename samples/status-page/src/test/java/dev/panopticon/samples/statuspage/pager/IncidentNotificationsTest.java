@@ -36,27 +36,27 @@ import org.junit.jupiter.params.provider.MethodSource;
 class IncidentNotificationsTest {
   private static final String RULES =
       """
-          panopticon: 1
-          cluster: shop
-          voters: 1
-          components:
-            store:
-              checks:
-                answers: { fault: does not answer, query: store, healthy: value == 1, warning: value == 2, for: 1m }
-            web:
-              depends-on: { store: maybe }
-              checks:
-                runs: { query: runs, healthy: value == 1, warning: value == 2 }
-                errors: { query: 'rate(web[5m])', healthy: value == 1, symptom: true }
-                traffic: { query: traffic, healthy: value == 1, symptom: true }
-            jobs:
-              depends-on: { store: maybe }
-              checks:
-                errors: { query: jobs, healthy: value == 1, symptom: true }
-            probe:
-              checks:
-                reachable: { fault: cannot reach the site, query: probe, healthy: value == 1, recover-for: 1m }
-          """;
+      panopticon: 1
+      cluster: shop
+      voters: 1
+      components:
+        store:
+          checks:
+            answers: { fault: does not answer, query: store, healthy: value == 1, warning: value == 2, for: 1m }
+        web:
+          depends-on: { store: maybe }
+          checks:
+            runs: { query: runs, healthy: value == 1, warning: value == 2 }
+            errors: { query: 'rate(web[5m])', healthy: value == 1, symptom: true }
+            traffic: { query: traffic, healthy: value == 1, symptom: true }
+        jobs:
+          depends-on: { store: maybe }
+          checks:
+            errors: { query: jobs, healthy: value == 1, symptom: true }
+        probe:
+          checks:
+            reachable: { fault: cannot reach the site, query: probe, healthy: value == 1, recover-for: 1m }
+      """;
 
   /** A name, a script, and its notifications. A minus marks a resolved alert. */
   private static final String TABLE =

@@ -104,11 +104,10 @@ class NotificationsIT {
         Cluster.of(
             draft.id(),
             draft.components().stream()
-                .map(
-                    one ->
-                        one.id().equals("web")
-                            ? Component.builder("web").extend(one).labels(labels).build()
-                            : one)
+                .map(one ->
+                    one.id().equals("web")
+                        ? Component.builder("web").extend(one).labels(labels).build()
+                        : one)
                 .toList());
     Shop shop =
         Shop.HEALTHY
@@ -137,11 +136,10 @@ class NotificationsIT {
         Stage stage = INCIDENT.get(i);
         List<String> soFar = expected.subList(0, i + 1);
         Polling.await()
-            .untilAsserted(
-                () -> {
-                  poll(stage, alerts);
-                  assertThat(lines(server.received())).as(stage.name()).isEqualTo(soFar);
-                });
+            .untilAsserted(() -> {
+              poll(stage, alerts);
+              assertThat(lines(server.received())).as(stage.name()).isEqualTo(soFar);
+            });
       }
       server.awaitGroupInterval();
       assertThat(lines(server.received())).isEqualTo(expected);

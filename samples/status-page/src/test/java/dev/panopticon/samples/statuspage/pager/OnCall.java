@@ -96,17 +96,16 @@ final class OnCall {
   void see(Shop shop, Shop polled, Set<Fault> hidden, Predicate<Fault> isNoNews) {
     acknowledgements
         .entrySet()
-        .removeIf(
-            entry -> {
-              List<Fault> faults = shop.faultsOf(entry.getKey());
-              Set<Fault> unseen = entry.getValue().hidden();
-              return (unseen.containsAll(faults) && polled.faultsOf(entry.getKey()).isEmpty())
-                  || faults.stream().anyMatch(one -> unseen.contains(one) && !hidden.contains(one))
-                  || !faults.stream()
-                      .filter(isNoNews.negate())
-                      .allMatch(
-                          fault -> isInMaintenance(fault) || entry.getValue().covers(fault, shop));
-            });
+        .removeIf(entry -> {
+          List<Fault> faults = shop.faultsOf(entry.getKey());
+          Set<Fault> unseen = entry.getValue().hidden();
+          return (unseen.containsAll(faults) && polled.faultsOf(entry.getKey()).isEmpty())
+              || faults.stream().anyMatch(one -> unseen.contains(one) && !hidden.contains(one))
+              || !faults.stream()
+                  .filter(isNoNews.negate())
+                  .allMatch(
+                      fault -> isInMaintenance(fault) || entry.getValue().covers(fault, shop));
+        });
   }
 
   boolean hasAcknowledged(String component) {

@@ -146,9 +146,8 @@ final class PagerRule {
     // An acknowledgement that ends before the maintenance of a node has never muted its faults.
     newSinceAcknowledged
         .keySet()
-        .removeIf(
-            fault ->
-                onCall.hasAnnounced(fault.place()) && !onCall.hasAcknowledged(fault.component()));
+        .removeIf(fault ->
+            onCall.hasAnnounced(fault.place()) && !onCall.hasAcknowledged(fault.component()));
     // Each target has its own hold time, which is one step.
     Set<Fault> waiting = shop.only(Fault::isOfTarget).without(seen.faults()).faults();
     seen = shop;
@@ -283,43 +282,39 @@ final class PagerRule {
     pages.stream()
         .filter(alert -> !pager.openAlerts().contains(alert))
         .map(alert -> alert.get("component"))
-        .forEach(
-            id -> {
-              owed.keySet().removeIf(fault -> rules.isOrNeeds(fault.component(), id));
-              onCall.endAcknowledgement(id); // it covered only what had paged
-            });
+        .forEach(id -> {
+          owed.keySet().removeIf(fault -> rules.isOrNeeds(fault.component(), id));
+          onCall.endAcknowledgement(id); // it covered only what had paged
+        });
   }
 
   private void checkNothingIsResolvedEarly(List<Map<String, String>> firing) {
     Set<Fault> heard = new HashSet<>();
-    ages.forEach(
-        (fault, age) -> {
-          Set<String> own = groups.computeIfAbsent(fault, first -> new HashSet<>());
-          boolean hadAlert = !own.isEmpty();
-          own.removeIf(
-              group ->
-                  firing.stream()
-                      .noneMatch(one -> isAbout(one, fault) && group.equals(group(one))));
-          // A young fault may match the alert of an earlier one, whose end is under way.
-          boolean isHeard =
-              age > MAX_DELAY_STEPS
-                  && hadAlert
-                  && hasOneReceiver
-                  && hasAlert(pager.openAlerts(), fault);
-          if ((hadAlert && own.isEmpty() && !onCall.isInMaintenance(fault))
-              || (hadAlert
-                  && !isHeard
-                  && atPager.contains(fault)
-                  && onCall.unexpected(seen).contains(fault))) {
-            throw new Violation("resolved while it lasts", fault);
-          }
-          if (isHeard) {
-            heard.add(fault);
-          }
-          firing.stream()
-              .filter(alert -> age > 0 && names(alert, fault))
-              .forEach(alert -> own.add(group(alert)));
-        });
+    ages.forEach((fault, age) -> {
+      Set<String> own = groups.computeIfAbsent(fault, first -> new HashSet<>());
+      boolean hadAlert = !own.isEmpty();
+      own.removeIf(group ->
+          firing.stream().noneMatch(one -> isAbout(one, fault) && group.equals(group(one))));
+      // A young fault may match the alert of an earlier one, whose end is under way.
+      boolean isHeard =
+          age > MAX_DELAY_STEPS
+              && hadAlert
+              && hasOneReceiver
+              && hasAlert(pager.openAlerts(), fault);
+      if ((hadAlert && own.isEmpty() && !onCall.isInMaintenance(fault))
+          || (hadAlert
+              && !isHeard
+              && atPager.contains(fault)
+              && onCall.unexpected(seen).contains(fault))) {
+        throw new Violation("resolved while it lasts", fault);
+      }
+      if (isHeard) {
+        heard.add(fault);
+      }
+      firing.stream()
+          .filter(alert -> age > 0 && names(alert, fault))
+          .forEach(alert -> own.add(group(alert)));
+    });
     atPager = heard;
   }
 
@@ -340,9 +335,8 @@ final class PagerRule {
     boolean hasFailingDependency =
         seen.faults().stream()
             .map(Fault::component)
-            .anyMatch(
-                other ->
-                    !other.equals(fault.component()) && rules.isOrNeeds(fault.component(), other));
+            .anyMatch(other ->
+                !other.equals(fault.component()) && rules.isOrNeeds(fault.component(), other));
     if (owed.containsKey(fault)
         && (!hasFailingDependency
             || audible.stream()
@@ -351,24 +345,22 @@ final class PagerRule {
     }
     Instant start =
         firstSeen.entrySet().stream()
-            .filter(
-                one ->
-                    fault.isOfTarget()
-                        ? one.getKey().equals(fault)
-                        : one.getKey().component().equals(fault.component())
-                            && one.getKey().check().equals(fault.check()))
+            .filter(one ->
+                fault.isOfTarget()
+                    ? one.getKey().equals(fault)
+                    : one.getKey().component().equals(fault.component())
+                        && one.getKey().check().equals(fault.check()))
             .map(Map.Entry::getValue)
             .min(Comparator.naturalOrder())
             .orElse(Instant.EPOCH);
     if (!hasFailingDependency
         && audible.stream()
             .filter(alert -> alert.get("component").equals(fault.component()))
-            .allMatch(
-                alert ->
-                    pagedAt
-                        .getOrDefault(routing.group(alert), Instant.EPOCH)
-                        .plus(SAME_FAULT)
-                        .isBefore(start))) {
+            .allMatch(alert ->
+                pagedAt
+                    .getOrDefault(routing.group(alert), Instant.EPOCH)
+                    .plus(SAME_FAULT)
+                    .isBefore(start))) {
       throw new Violation("a later fault opens no incident", fault);
     }
   }

@@ -317,12 +317,11 @@ class PagerSimulationTest {
     assertThat(
             LongStream.rangeClosed(1, 1000)
                 .mapToObj(seed -> Events.random(Rules.DRAFT, seed))
-                .filter(
-                    events ->
-                        new Simulation(Rules.DRAFT, routing, mistake::plant)
-                            .play(events)
-                            .filter(violation -> violation.kind().equals(mistake.kind))
-                            .isPresent())
+                .filter(events ->
+                    new Simulation(Rules.DRAFT, routing, mistake::plant)
+                        .play(events)
+                        .filter(violation -> violation.kind().equals(mistake.kind))
+                        .isPresent())
                 .anyMatch(events -> play(Rules.DRAFT, routing, events).isEmpty()))
         .isTrue();
   }
@@ -332,24 +331,23 @@ class PagerSimulationTest {
     Routing routing = routing(seed);
     List<String> events = Events.random(rules, seed);
     return play(rules, routing, events)
-        .map(
-            violation -> {
-              List<String> shortest =
-                  Events.shorten(
-                      events,
-                      fewer ->
-                          play(rules, routing, fewer)
-                              .filter(other -> other.kind().equals(violation.kind()))
-                              .isPresent());
-              Simulation again = new Simulation(rules, routing, UnaryOperator.identity());
-              return "seed %d, %s, %s%n  after: %s%n  received: %s"
-                  .formatted(
-                      seed,
-                      routing,
-                      again.play(shortest).orElseThrow().getMessage(),
-                      String.join(", ", shortest),
-                      again.notifications());
-            });
+        .map(violation -> {
+          List<String> shortest =
+              Events.shorten(
+                  events,
+                  fewer ->
+                      play(rules, routing, fewer)
+                          .filter(other -> other.kind().equals(violation.kind()))
+                          .isPresent());
+          Simulation again = new Simulation(rules, routing, UnaryOperator.identity());
+          return "seed %d, %s, %s%n  after: %s%n  received: %s"
+              .formatted(
+                  seed,
+                  routing,
+                  again.play(shortest).orElseThrow().getMessage(),
+                  String.join(", ", shortest),
+                  again.notifications());
+        });
   }
 
   private static Routing routing(long seed) {

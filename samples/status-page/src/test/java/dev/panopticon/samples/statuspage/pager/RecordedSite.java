@@ -109,12 +109,11 @@ final class RecordedSite {
     add("up", target, at -> isDead.test(at) ? 0 : 1);
     IntToDoubleFunction failing = at -> job.equals("web") ? failedShareOfWeb(at) : 0;
     Map.of("/busy", 8.0, "/rare", 0.1)
-        .forEach(
-            (route, rate) -> {
-              String labels = target + " http_route=" + route + " http_response_status_code=";
-              addRequests(labels + 200, isDead, at -> rate * (1 - failing.applyAsDouble(at)));
-              addRequests(labels + 500, isDead, at -> rate * failing.applyAsDouble(at));
-            });
+        .forEach((route, rate) -> {
+          String labels = target + " http_route=" + route + " http_response_status_code=";
+          addRequests(labels + 200, isDead, at -> rate * (1 - failing.applyAsDouble(at)));
+          addRequests(labels + 500, isDead, at -> rate * failing.applyAsDouble(at));
+        });
   }
 
   private void addRequests(String labels, IntPredicate isDead, IntToDoubleFunction rate) {
@@ -144,15 +143,13 @@ final class RecordedSite {
                 "connected_slaves memory_max_bytes loading_dump_file rdb_changes_since_last_save rejected_connections_total",
             1, "rdb_last_bgsave_status aof_last_write_status connected_clients",
             1_000, "memory_used_bytes config_maxclients rdb_last_save_timestamp_seconds")
-        .forEach(
-            (value, names) ->
-                Stream.of(names.split(" "))
-                    .forEach(
-                        name ->
-                            add(
-                                "redis_" + name,
-                                target,
-                                at -> isDead.test(at) ? STALENESS_MARKER : value)));
+        .forEach((value, names) ->
+            Stream.of(names.split(" "))
+                .forEach(name ->
+                    add(
+                        "redis_" + name,
+                        target,
+                        at -> isDead.test(at) ? STALENESS_MARKER : value)));
   }
 
   private void addProbe() {

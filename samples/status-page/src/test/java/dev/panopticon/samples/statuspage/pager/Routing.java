@@ -41,12 +41,11 @@ enum Routing {
         config
             .path("inhibit_rules")
             .valueStream()
-            .map(
-                rule ->
-                    new InhibitRule(
-                        matchers(rule.path("source_matchers")),
-                        matchers(rule.path("target_matchers")),
-                        strings(rule.path("equal"))))
+            .map(rule ->
+                new InhibitRule(
+                    matchers(rule.path("source_matchers")),
+                    matchers(rule.path("target_matchers")),
+                    strings(rule.path("equal"))))
             .toList();
   }
 
@@ -101,16 +100,12 @@ enum Routing {
   /** Returns whether a firing alert mutes another. */
   boolean inhibits(Map<String, String> source, Map<String, String> target) {
     return inhibitRules.stream()
-        .anyMatch(
-            rule ->
-                LabelMatcher.allMatch(rule.source(), source)
-                    && LabelMatcher.allMatch(rule.target(), target)
-                    && rule.equal().stream()
-                        .allMatch(
-                            name ->
-                                source
-                                    .getOrDefault(name, "")
-                                    .equals(target.getOrDefault(name, ""))));
+        .anyMatch(rule ->
+            LabelMatcher.allMatch(rule.source(), source)
+                && LabelMatcher.allMatch(rule.target(), target)
+                && rule.equal().stream()
+                    .allMatch(name ->
+                        source.getOrDefault(name, "").equals(target.getOrDefault(name, ""))));
   }
 
   /** Returns the file for a real server, with short intervals and a webhook for each receiver. */

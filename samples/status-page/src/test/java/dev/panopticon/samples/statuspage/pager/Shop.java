@@ -200,11 +200,9 @@ record Shop(Set<Fault> faults) {
       String label = owner.equals("probe") ? "instance" : "backend";
       return Answer.of(
           TARGETS.get(owner).stream()
-              .map(
-                  one ->
-                      Sample.of(
-                          Labels.of(query, label, one),
-                          faults.contains(new Fault(owner, one)) ? 0 : 1))
+              .map(one ->
+                  Sample.of(
+                      Labels.of(query, label, one), faults.contains(new Fault(owner, one)) ? 0 : 1))
               .toList());
     }
     String job = COMPONENTS.stream().filter(query::contains).findFirst().orElseThrow();

@@ -46,10 +46,9 @@ final class StormRule {
     for (Group group : open) {
       if (!isLate
           && opened.entrySet().stream()
-                  .filter(
-                      one ->
-                          one.getKey().team().equals(group.team())
-                              && now.isBefore(one.getValue().plus(WINDOW)))
+                  .filter(one ->
+                      one.getKey().team().equals(group.team())
+                          && now.isBefore(one.getValue().plus(WINDOW)))
                   .count()
               > 3) {
         throw new PagerRule.Violation("a storm opens too many incidents", opened);

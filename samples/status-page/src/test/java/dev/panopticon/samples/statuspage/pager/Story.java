@@ -133,11 +133,10 @@ final class Story {
       return snapshot;
     }
     Map<Query, Answer> answers = new LinkedHashMap<>(snapshot.answers());
-    answers.replaceAll(
-        (query, answer) ->
-            mishap == Mishap.BLIND || query.text().contains("_count{")
-                ? Answer.failed("timed out")
-                : answer);
+    answers.replaceAll((query, answer) ->
+        mishap == Mishap.BLIND || query.text().contains("_count{")
+            ? Answer.failed("timed out")
+            : answer);
     return snapshot.with(answers);
   }
 

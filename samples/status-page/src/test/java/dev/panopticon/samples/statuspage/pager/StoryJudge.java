@@ -52,10 +52,9 @@ final class StoryJudge {
   boolean isReported(Outage outage) {
     return pager.openAlerts().stream()
         .filter(paged::contains)
-        .anyMatch(
-            alert ->
-                alert.get("component").equals(outage.kind().component)
-                    && alert.get("severity").equals(outage.kind().severity));
+        .anyMatch(alert ->
+            alert.get("component").equals(outage.kind().component)
+                && alert.get("severity").equals(outage.kind().severity));
   }
 
   void receive(Notification notification, Outage outage, int second) {
