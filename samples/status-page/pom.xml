@@ -15,7 +15,7 @@
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
     <javalin.version>7.3.0</javalin.version>
-    <!-- 2.5.250 and 2.5.252 lose committed rows when the process is killed: see ArchiveTest. -->
+    <!-- Run ArchiveTest after an update: 2.5.250 and 2.5.252 lose committed rows when the process is killed. -->
     <h2.version>2.6.260</h2.version>
     <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
     <bcrypt.version>0.10.2</bcrypt.version>

@@ -82,6 +82,7 @@ public record Shell(
   }
 
   /** With {@code -Djdk.console}, there can be a console without a terminal. */
+  @SuppressWarnings("SystemConsoleNull") // Java 25 returns null again, unlike Java 22 to 24
   private static boolean hasTerminal() {
     Console console = System.console();
     return console != null && console.isTerminal();
