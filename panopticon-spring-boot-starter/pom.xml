@@ -14,6 +14,8 @@
 
   <!-- Built and tested with Boot 3. The service in samples/spring-boot tests the same jar with Boot 4. -->
   <properties>
+    <!-- Spring parses these class files itself, and older versions of Boot 3 reject those of Java 25, even on that JVM. -->
+    <maven.compiler.release>17</maven.compiler.release>
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
     <spring-boot-4.version>4.2.1</spring-boot-4.version>
     <maven.deploy.skip>false</maven.deploy.skip>
