@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -121,6 +122,16 @@ public final class AcknowledgedFaults {
       throw new IllegalArgumentException(notParsed(text), malformed);
     }
     throw new IllegalArgumentException(notParsed(text));
+  }
+
+  /** Returns the same faults under other ids of their components. */
+  AcknowledgedFaults renamed(UnaryOperator<String> newId) {
+    Map<String, SeenComponent> renamed = new LinkedHashMap<>();
+    byId.forEach((id, seen) -> {
+      Set<String> causes = new TreeSet<>(seen.causes().stream().map(newId).toList());
+      renamed.put(newId.apply(id), new SeenComponent(seen.rating(), causes, seen.checks()));
+    });
+    return new AcknowledgedFaults(at, renamed);
   }
 
   private static String notParsed(String text) {

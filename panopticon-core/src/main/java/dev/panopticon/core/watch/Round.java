@@ -69,15 +69,19 @@ public record Round(
    */
   @SuppressWarnings("exports")
   public List<Incident> incidentsAfter(List<Incident> earlier, PagingOptions options) {
-    return Incidents.next(earlier, status, new RoundRatings(this, state), options);
+    return Incidents.next(renamed(earlier), status, new RoundRatings(this, state), options);
   }
 
   /** Returns a copy whose state has the incidents that follow from those of another state. */
   Round continuing(TrackerState before) {
-    List<Incident> earlier = before.incidents();
+    List<Incident> earlier = renamed(before.incidents());
     List<Incident> next =
         Incidents.next(earlier, status, new RoundRatings(this, before), PagingOptions.DEFAULT);
     return new Round(status, state.withIncidents(next), transitions, remarks, earlier);
+  }
+
+  private List<Incident> renamed(List<Incident> earlier) {
+    return earlier.isEmpty() ? earlier : Renames.of(state, status.cluster()).applyTo(earlier);
   }
 
   /**

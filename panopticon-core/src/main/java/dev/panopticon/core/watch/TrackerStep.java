@@ -36,6 +36,7 @@ final class TrackerStep {
   private final TrackerState before;
   private final Cluster cluster;
   private final Instant at;
+  private final Renames renames;
   private final Map<Subject, CheckMemory> checks = new LinkedHashMap<>();
   private final Map<Subject, Tracked> subjects = new LinkedHashMap<>();
   private final List<Transition> transitions = new ArrayList<>();
@@ -50,6 +51,7 @@ final class TrackerStep {
     this.before = before;
     this.cluster = cluster;
     this.at = at;
+    renames = Renames.of(before, cluster).during(before.incidents());
   }
 
   Round evaluate(Snapshot snapshot, Collection<NodeMaintenance> nodes) {
@@ -199,9 +201,16 @@ final class TrackerStep {
       remarks.add("the cluster is now %s, was %s".formatted(cluster.id(), before.cluster()));
     }
     before
+        .checks()
+        .forEach((check, memory) -> {
+          if (renames.isFormer(check)) {
+            checks.put(check, memory);
+          }
+        });
+    before
         .subjects()
         .forEach((subject, tracked) -> {
-          if (mayBeUndiscovered(subject)) {
+          if (mayBeUndiscovered(subject) && !renames.isFormer(subject)) {
             keep(subject, tracked);
           } else if (!isKnown(subject)) {
             remarks.add(
@@ -286,8 +295,9 @@ final class TrackerStep {
   private CheckStatus hold(
       Component component, CheckStatus raw, Snapshot snapshot, ScrapeTargets targets) {
     Subject subject = Subject.check(component.id(), raw.check().id());
-    CheckMemory memory = before.checks().get(subject);
-    Tracked tracked = before.subjects().get(subject);
+    Subject earlier = renames.inState(subject, before);
+    CheckMemory memory = before.checks().get(earlier);
+    Tracked tracked = before.subjects().get(earlier);
     EndedOutage outage = new EndedOutage(before, component, raw.check(), at);
     CheckStatus voted =
         memory == null || tracked == null ? raw : LastVotes.apply(raw, memory, at, outage);

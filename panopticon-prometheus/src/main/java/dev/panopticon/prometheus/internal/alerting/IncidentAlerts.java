@@ -49,7 +49,7 @@ final class IncidentAlerts {
         open.or(() ->
             before.values().stream()
                 .filter(one ->
-                    one.name().component().equals(name.component())
+                    (one.name().component().equals(name.component()) || wasRenamed(one, incident))
                         && one.name().group().equals(name.group()))
                 .findFirst());
     // A milder alert keeps the start, or group_wait would let it arrive after the end of the page.
@@ -72,6 +72,13 @@ final class IncidentAlerts {
         texts.of(incident, alert, last.map(Alert::notes), start),
         AlertEvidence.of(failures),
         isSeen || isNew ? now : last.map(Alert::seenAt).orElse(Instant.EPOCH));
+  }
+
+  /** Returns whether the incident continues an alert under a new id of its component. */
+  private boolean wasRenamed(Alert earlier, Incident incident) {
+    String id = earlier.name().component();
+    return round.status().component(id).isEmpty()
+        && incident.failures().stream().noneMatch(one -> one.place().component().equals(id));
   }
 
   /** An alert whose own checks get no answer may be all that reports the failures it covers. */
