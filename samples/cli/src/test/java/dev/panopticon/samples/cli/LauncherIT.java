@@ -46,7 +46,7 @@ class LauncherIT {
   void java_cannotStart_noVerdictAndToldWhatToDo(String trouble, int javaCode) throws Exception {
     String line = trouble.replace("FOLDER", folder.toString()) + "; exec \"$@\"";
     String told =
-        "Java cannot start (exit code %d): check JAVA_HOME, JAVA_TOOL_OPTIONS and limits of memory\n"
+        "Java cannot start (exit code %d): check JAVA_HOME (Java 25 or newer), JAVA_TOOL_OPTIONS and limits of memory\n"
             .formatted(javaCode);
 
     CommandRun text = end(shell(line, STATUS));
