@@ -12,6 +12,7 @@ import dev.panopticon.core.rating.Rating;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -58,6 +59,15 @@ public record Round(
   /** Returns what has happened to incidents in this round, the oldest incident first. */
   public List<IncidentEvent> incidentEvents() {
     return IncidentEvent.between(earlierIncidents, this);
+  }
+
+  /**
+   * Returns the present id for each former id of a component that was renamed during an incident.
+   * Its incident continues, although a transition reports the {@linkplain Transition#isRemoval
+   * removal} of the former id.
+   */
+  public Map<String, String> renamedComponents() {
+    return Map.copyOf(Renames.of(state, status.cluster()).newIds());
   }
 
   /**

@@ -235,7 +235,7 @@ public final class Archive implements Consumer<Summary>, AutoCloseable {
       database.update("insert into replay_due values (?)", at);
     }
     Set<String> removed =
-        removals.save(ratings.last(), round.status().cluster(), at).stream()
+        removals.save(ratings.last(), round, at).stream()
             .map(removal -> removal.subject().component())
             .collect(Collectors.toSet());
     ratings.save(round.status(), at);

@@ -2,6 +2,7 @@ package dev.panopticon.samples.statuspage.archive;
 
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.Subject;
 import dev.panopticon.samples.statuspage.archive.IncidentRepository.Incident;
 import java.sql.SQLException;
@@ -53,13 +54,20 @@ public final class RemovalRepository {
    *
    * @param last the names of the previous ratings, by subject
    */
-  List<Removal> save(Map<String, String> last, Cluster rules, Instant at) throws SQLException {
+  List<Removal> save(Map<String, String> last, Round round, Instant at) throws SQLException {
+    Cluster rules = round.status().cluster();
     List<Removal> removals = new ArrayList<>();
     for (Map.Entry<String, String> rated : last.entrySet()) {
       Removal removal =
           new Removal(
               at, Subject.parse(rated.getKey()), IncidentRepository.rating(rated.getValue()));
-      if (!rated.getValue().equals(RatingRepository.UNSEEN) && isNews(removal, rules)) {
+      if (rated.getValue().equals(RatingRepository.UNSEEN) || !isNews(removal, rules)) {
+        continue;
+      }
+      String newId = round.renamedComponents().get(removal.subject().component());
+      if (newId != null) {
+        troubles.addNews(at, Rating.UNKNOWN, removal.subject() + " was renamed to " + newId);
+      } else {
         database.update(
             "insert into removal values (?, ?, ?)", at, rated.getKey(), rated.getValue());
         troubles.addNews(at, Rating.UNKNOWN, removal.sentence());

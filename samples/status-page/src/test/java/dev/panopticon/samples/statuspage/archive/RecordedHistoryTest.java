@@ -2,6 +2,7 @@ package dev.panopticon.samples.statuspage.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.Given;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.watch.Subject;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -142,5 +144,24 @@ class RecordedHistoryTest {
     assertThat(page.archive.removals().unrecovered(page.incidents().get(0)))
         .extracting(Removal::subject)
         .containsExactly(Subject.component("disk"));
+  }
+
+  @Test
+  void component_thatIsRenamedWhileThePageIsStopped_wasNotRemoved() {
+    page.take("disk: critical");
+    page.restart();
+    Component.Builder volume = Component.builder("volume");
+    Given.rated("disk").build().checks().forEach(volume::check);
+    page.sampled = Optional.of(page.rules);
+    page.rules = Given.cluster(volume, Given.rated("load"));
+    page.take("disk: critical", "");
+
+    assertThat(page.archive.troubles().news(Given.NOON, FAR))
+        .extracting(News::sentence)
+        .contains("disk was renamed to volume", "volume is healthy again")
+        .noneMatch(sentence -> sentence.contains("removed"));
+    assertThat(page.incidents())
+        .singleElement()
+        .satisfies(one -> assertThat(page.archive.removals().unrecovered(one)).isEmpty());
   }
 }

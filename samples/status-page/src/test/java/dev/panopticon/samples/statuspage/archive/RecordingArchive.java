@@ -25,6 +25,9 @@ final class RecordingArchive extends Clock implements AutoCloseable {
   Cluster rules = Given.cluster(Given.rated("disk"), Given.rated("load"));
   Instant now = Given.NOON;
 
+  /** The rules whose ids name the metrics, if those are not the present ones. */
+  Optional<Cluster> sampled = Optional.empty();
+
   /** How far the samples are ahead of the clock. */
   Duration ahead = Duration.ZERO;
 
@@ -65,7 +68,7 @@ final class RecordingArchive extends Clock implements AutoCloseable {
       if (tracker.state().at().filter(at::isBefore).isPresent()) {
         tracker.change(state -> state.rewound(at.minusMillis(1))); // as a watch does
       }
-      Snapshot samples = Given.evaluate(rules, ratings).scenario().snapshot();
+      Snapshot samples = Given.evaluate(sampled.orElse(rules), ratings).scenario().snapshot();
       last = tracker.track(rules, new Snapshot(at, samples.answers())).orElseThrow();
     }
   }
