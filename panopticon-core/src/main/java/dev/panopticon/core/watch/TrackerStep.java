@@ -10,9 +10,6 @@ import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.Fault;
 import dev.panopticon.core.cluster.RootCause;
-import dev.panopticon.core.evidence.Signs;
-import dev.panopticon.core.evidence.StuckPods;
-import dev.panopticon.core.internal.plan.CatchAll;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.TrackerState.CheckMemory;
@@ -27,11 +24,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
-/** Processes one snapshot: applies hold times and finds transitions. */
+/** Makes the round of one snapshot: its status, its transitions, and the next state. */
 final class TrackerStep {
   private final TrackerState before;
   private final Cluster cluster;
@@ -42,7 +37,6 @@ final class TrackerStep {
   private final List<Transition> transitions = new ArrayList<>();
   private final List<String> remarks = new ArrayList<>();
   private final Set<Subject> flapping = new HashSet<>();
-  private final Set<Subject> confirmed = new HashSet<>();
 
   /** The ratings in effect that are shown as unknown because of a gap. */
   private final Map<Subject, Rating> hidden = new HashMap<>();
@@ -56,23 +50,14 @@ final class TrackerStep {
 
   Round evaluate(Snapshot snapshot, Collection<NodeMaintenance> nodes) {
     forget();
-    int remarksBefore = remarks.size();
-    ScrapeTargets targets = new ScrapeTargets(cluster, snapshot);
-
-    StuckPods pods = new StuckPods(snapshot, cluster.coverage());
-    BiFunction<Component, CheckStatus, CheckStatus> hold =
-        (component, raw) -> hold(component, withoutExcuse(component, raw, pods), snapshot, targets);
+    HeldChecks held = new HeldChecks(before, cluster, snapshot, renames, checks);
     ClusterStatus status;
     do {
-      remarks.subList(remarksBefore, remarks.size()).clear();
-      flapping.clear();
-      hidden.clear();
-      status =
-          withFaults(
-              nodes.isEmpty()
-                  ? cluster.evaluate(snapshot, hold)
-                  : cluster.evaluate(snapshot, nodes).withChecks(hold));
-    } while (confirm(status));
+      status = withFaults(held.rate(nodes));
+    } while (held.confirm(status));
+    remarks.addAll(held.remarks());
+    flapping.addAll(held.flapping());
+    hidden.putAll(held.hidden());
     List<Maintenance> windows = new ArrayList<>(before.maintenance());
     for (NodeMaintenance one : nodes) {
       windows.add(Maintenance.ofNode(one.node(), one.from(), one.to(), one.comment()));
@@ -88,18 +73,6 @@ final class TrackerStep {
   private ClusterStatus withFaults(ClusterStatus status) {
     ClusterStatus marked = new OutageParts(before, status).marked();
     return marked.withFaults(FaultHistory.next(before, marked));
-  }
-
-  /**
-   * Ends the hold times of the faults that explain a symptom in effect, so that the first alert
-   * names the cause. Returns whether there were any, in which case the snapshot must be rated
-   * again.
-   */
-  private boolean confirm(ClusterStatus status) {
-    return confirmed.addAll(
-        status.confirmedFaults().stream()
-            .map(fault -> Subject.check(fault.component(), fault.check()))
-            .toList());
   }
 
   private Round round(ClusterStatus status, List<Maintenance> windows) {
@@ -150,12 +123,12 @@ final class TrackerStep {
     Map<Subject, Fault> previous = FaultHistory.bySubject(before.faults());
     for (Fault fault : status.faults()) {
       Subject check = Subject.check(fault.component(), fault.check());
-      Rating rating = rating(subjects.get(check));
+      Rating rating = HeldChecks.inEffect(subjects.get(check));
       Fault old = previous.get(check);
       if (isPartOfOutage(fault, status)) {
         continue;
       }
-      if (rating.isWorseThan(rating(before.subjects().get(check)))
+      if (rating.isWorseThan(HeldChecks.inEffect(before.subjects().get(check)))
           || (!rating.isHealthy() && old != null && FaultHistory.hasSpread(old, fault))) {
         for (Subject subject :
             List.of(check, Subject.component(fault.component()), Subject.cluster())) {
@@ -173,10 +146,6 @@ final class TrackerStep {
     return status.component(fault.component()).stream()
         .flatMap(component -> component.checks().stream())
         .anyMatch(check -> check.check().id().equals(fault.check()) && check.isPartOfOutage());
-  }
-
-  private static Rating rating(@Nullable Tracked tracked) {
-    return tracked == null ? Rating.HEALTHY : tracked.inEffect().rating();
   }
 
   private static String reason(ComponentStatus component, CheckStatus check) {
@@ -274,121 +243,6 @@ final class TrackerStep {
 
   private static boolean has(Component component, String check) {
     return component.checks().stream().map(Check::id).anyMatch(check::equals);
-  }
-
-  /** Stuck pods end the wait of their check, and a pause between two crashes is no repair. */
-  private CheckStatus withoutExcuse(Component component, CheckStatus raw, StuckPods pods) {
-    Subject subject = Subject.check(component.id(), raw.check().id());
-    if (pods.endWaitOf(raw)) {
-      confirmed.add(subject);
-    }
-    return raw.rating() != Rating.CRITICAL
-            && rating(before.subjects().get(subject)) == Rating.CRITICAL
-            && pods.areBetweenCrashes(raw)
-        ? raw.held(
-            Rating.CRITICAL,
-            CheckStatus.Evidence.PROVED,
-            "held at critical because its pods have only just crashed")
-        : raw;
-  }
-
-  private CheckStatus hold(
-      Component component, CheckStatus raw, Snapshot snapshot, ScrapeTargets targets) {
-    Subject subject = Subject.check(component.id(), raw.check().id());
-    Subject earlier = renames.inState(subject, before);
-    CheckMemory memory = before.checks().get(earlier);
-    Tracked tracked = before.subjects().get(earlier);
-    EndedOutage outage = new EndedOutage(before, component, raw.check(), at);
-    CheckStatus voted =
-        memory == null || tracked == null ? raw : LastVotes.apply(raw, memory, at, outage);
-    LostSamples.Result seen =
-        new LostSamples(voted, new CheckSamples(component, raw.check(), snapshot, targets))
-            .after(origins(memory, raw.check()), rating(tracked));
-    CheckStatus measured = seen.status();
-    HoldTimeFilter holding;
-    if (memory == null || tracked == null) {
-      holding =
-          isNew(component) && !confirmed.contains(subject)
-              ? HoldTimeFilter.fromHealthy(raw, at)
-              : HoldTimeFilter.first(raw, at);
-    } else if (Gaps.hides(measured, memory, at)) {
-      holding = Gaps.during(measured, memory, tracked, at);
-      hidden.put(subject, rating(tracked));
-    } else {
-      holding = next(component, measured, memory, rating(tracked), outage);
-      if (memory.doubtedSince().isPresent()) {
-        hidden.put(subject, holding.status().rating());
-        holding = Gaps.after(holding, tracked.standing().rating(), memory.doubtedSince().get(), at);
-      }
-    }
-    checks.put(subject, holding.memory().with(seen.origins(), holding.memory().doubtedSince()));
-    boolean isFlapping = holding.memory().changes().flapping();
-    if (isFlapping) {
-      flapping.add(subject);
-      flapping.add(Subject.component(component.id()));
-      flapping.add(Subject.cluster());
-    }
-    boolean wasFlapping = memory != null && memory.changes().flapping();
-    if (isFlapping != wasFlapping) {
-      remarks.add(subject + (isFlapping ? " started to flap" : " no longer flaps"));
-    }
-    return holding.status();
-  }
-
-  private HoldTimeFilter next(
-      Component component,
-      CheckStatus measured,
-      CheckMemory memory,
-      Rating inEffect,
-      EndedOutage outage) {
-    Subject subject = Subject.check(component.id(), measured.check().id());
-    boolean isOld = outage.failsByStrays(measured);
-    Aftermath aftermath = new Aftermath(before, cluster, at);
-    boolean isByShare =
-        !memory.streaks().isEmpty()
-            && Signs.isBlackboxProbe(measured.check())
-            && !aftermath.hasOutageOnTheWay(component, subject);
-    return HoldTimeFilter.next(
-        confirmed.contains(subject) && !isOld ? measured.rating() : inEffect,
-        Gaps.resumed(memory, at),
-        measured,
-        at,
-        aftermath.holds(component, measured, memory, checks) || isOld,
-        isByShare);
-  }
-
-  /** The origins of other queries or limits say nothing about the present ones. */
-  private static List<SampleOrigin> origins(@Nullable CheckMemory memory, Check check) {
-    return memory == null
-            || memory.origins().isEmpty()
-            || memory.known().filter(known -> !check.isStoredAs(known.rule())).isPresent()
-        ? List.of()
-        : memory.origins();
-  }
-
-  /**
-   * A job without rules gets its checks when it is first scraped. So does a workload, which also
-   * gains some when it wakes up.
-   */
-  private boolean isNew(Component component) {
-    return isNewMember(component)
-        || (component.id().equals(CatchAll.ID) && before.at().isPresent())
-        || (before.subjects().containsKey(Subject.component(component.id()))
-            && component.checks().stream().anyMatch(Signs::isReadiness));
-  }
-
-  /** Returns whether a component has joined a family whose members were all known before. */
-  private boolean isNewMember(Component component) {
-    return !before.subjects().containsKey(Subject.component(component.id()))
-        && cluster.discovery().stream()
-            .flatMap(found -> found.members().entrySet().stream())
-            .filter(family -> wasHealthy(Subject.component(family.getKey())))
-            .anyMatch(family -> family.getValue().contains(component.id()));
-  }
-
-  private boolean wasHealthy(Subject subject) {
-    Tracked tracked = before.subjects().get(subject);
-    return tracked != null && tracked.standing().rating().isHealthy();
   }
 
   /** Returns whether the subject's rating is worse than the last one that was reported. */
