@@ -19,6 +19,7 @@ final class IncidentAlerts {
   private final Round round;
   private final AlertTexts texts;
   private final Map<Alert.Name, Alert> before;
+  private final Map<String, String> newIds;
   private final Instant now;
 
   /**
@@ -31,6 +32,7 @@ final class IncidentAlerts {
     this.round = round;
     this.texts = new AlertTexts(round.status(), round::isMuted);
     this.before = before;
+    this.newIds = before.isEmpty() ? Map.of() : round.renamedComponents();
     this.now = now;
   }
 
@@ -48,9 +50,8 @@ final class IncidentAlerts {
     Optional<Alert> last =
         open.or(() ->
             before.values().stream()
-                .filter(one ->
-                    (one.name().component().equals(name.component()) || wasRenamed(one, incident))
-                        && one.name().group().equals(name.group()))
+                .filter(one -> one.name().group().equals(name.group()))
+                .filter(one -> presentId(one).equals(name.component()))
                 .findFirst());
     // A milder alert keeps the start, or group_wait would let it arrive after the end of the page.
     Instant start =
@@ -74,11 +75,10 @@ final class IncidentAlerts {
         isSeen || isNew ? now : last.map(Alert::seenAt).orElse(Instant.EPOCH));
   }
 
-  /** Returns whether the incident continues an alert under a new id of its component. */
-  private boolean wasRenamed(Alert earlier, Incident incident) {
+  /** Returns the id that the component of an earlier alert has now. */
+  private String presentId(Alert earlier) {
     String id = earlier.name().component();
-    return round.status().component(id).isEmpty()
-        && incident.failures().stream().noneMatch(one -> one.place().component().equals(id));
+    return newIds.getOrDefault(id, id);
   }
 
   /** An alert whose own checks get no answer may be all that reports the failures it covers. */

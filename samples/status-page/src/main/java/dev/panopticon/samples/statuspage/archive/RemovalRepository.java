@@ -56,6 +56,7 @@ public final class RemovalRepository {
    */
   List<Removal> save(Map<String, String> last, Round round, Instant at) throws SQLException {
     Cluster rules = round.status().cluster();
+    Map<String, String> newIds = round.renamedComponents();
     List<Removal> removals = new ArrayList<>();
     for (Map.Entry<String, String> rated : last.entrySet()) {
       Removal removal =
@@ -64,7 +65,7 @@ public final class RemovalRepository {
       if (rated.getValue().equals(RatingRepository.UNSEEN) || !isNews(removal, rules)) {
         continue;
       }
-      String newId = round.renamedComponents().get(removal.subject().component());
+      String newId = newIds.get(removal.subject().component());
       if (newId != null) {
         troubles.addNews(at, Rating.UNKNOWN, removal.subject() + " was renamed to " + newId);
       } else {
