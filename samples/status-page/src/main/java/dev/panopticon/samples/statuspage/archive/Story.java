@@ -57,7 +57,7 @@ public record Story(
       users =
           own.equals(worst) && !users.isEmpty()
               ? "At worst, " + users.replaceFirst("^users are affected: ", "")
-              : "At worst, " + symptom.component().sentence(symptom.check());
+              : "At worst, " + symptom.clause();
     } else if (worst.isPresent()) {
       harm = HARMED_BY_OTHERS;
       users = "Users were affected at the same time, by another cause";

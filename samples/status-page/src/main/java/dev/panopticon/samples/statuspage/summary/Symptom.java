@@ -57,6 +57,18 @@ public record Symptom(ComponentStatus component, CheckStatus check) {
         : 0;
   }
 
+  /** Describes it in words that can follow the start of a sentence, without a full stop. */
+  public String clause() {
+    return component
+        .fault(check)
+        .orElseGet(() ->
+            "%s %s (%s)"
+                .formatted(
+                    component.component().id(),
+                    check.rating() == Rating.CRITICAL ? "is failing" : "is degraded",
+                    CheckText.sentence(check)));
+  }
+
   /** Returns whether some requests are still answered, even if slowly. */
   boolean isPartial() {
     return check.voters().stream().anyMatch(VoterStatus::provesWork)
