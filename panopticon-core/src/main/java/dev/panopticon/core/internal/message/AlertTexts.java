@@ -118,6 +118,13 @@ public final class AlertTexts {
       return startingWith(
           kept, id + (status.cluster().discovery().isPresent() ? IS_NOT_FOUND : WAS_REMOVED));
     }
+    WaitingAlertTexts waiting = new WaitingAlertTexts(incident, alert, component, status);
+    boolean isRated =
+        !alert.severity().isWorseThan(component.rating())
+            || blamed(component, alert.severity()).isPresent();
+    if (states.isEmpty() || (!isRated && waiting.returned().isPresent())) {
+      return waiting.after(kept);
+    }
     if (Set.of(Failure.State.UNSEEN, Failure.State.REMOVED).containsAll(states)) {
       return states.contains(Failure.State.REMOVED)
           ? startingWith(kept, "A failing check of " + id + WAS_REMOVED)

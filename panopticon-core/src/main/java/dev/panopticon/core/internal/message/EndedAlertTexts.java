@@ -41,7 +41,19 @@ public final class EndedAlertTexts {
         last.map(AlertMessage::links).orElse(""));
   }
 
-  private static String reason(CheckStatus check) {
+  /** Returns a sentence that says that lost nodes are back; empty unless they all are. */
+  static Optional<String> ofNodesBack(List<String> nodes, ClusterStatus status) {
+    boolean areBack =
+        !nodes.isEmpty()
+            && nodes.stream().allMatch(status.nodes()::isBack)
+            && nodes.stream().noneMatch(status.nodes()::isPartlyDown);
+    return areBack
+        ? Optional.of(
+            "%s %s back.".formatted(Text.and(nodes), Text.plural(nodes.size(), "is", "are")))
+        : Optional.empty();
+  }
+
+  static String reason(CheckStatus check) {
     return check.rating().isHealthy() ? check.check().id() + " passes again" : check.toString();
   }
 
@@ -54,12 +66,10 @@ public final class EndedAlertTexts {
     if (id.equals(RootCause.SOURCE)) {
       return "It is over: samples arrive again.";
     }
-    if (!nodes.isEmpty()
-        && nodes.stream().allMatch(status.nodes()::isBack)
-        && nodes.stream().noneMatch(status.nodes()::isPartlyDown)
+    Optional<String> back = ofNodesBack(nodes, status);
+    if (back.isPresent()
         && status.component(id).filter(one -> one.rating().isHealthy()).isPresent()) {
-      return "It is over: %s %s back."
-          .formatted(Text.and(nodes), Text.plural(nodes.size(), "is", "are"));
+      return "It is over: " + back.get();
     }
     List<String> lost = nodes.stream().filter(status.nodes().lost()::contains).toList();
     if (checks.isEmpty() && !lost.isEmpty()) {

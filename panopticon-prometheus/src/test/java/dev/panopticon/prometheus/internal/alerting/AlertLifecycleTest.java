@@ -256,6 +256,27 @@ class AlertLifecycleTest {
     assertThat(alerts.notice(now, now).resolved().get(0).alert().name()).isEqualTo(name);
   }
 
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          repaired          | hold leader . .; -leader . .                     | db has recovered. The alert stays open in case the fault returns.
+          in a gap          | hold leader . .; -leader . .; gap                | db had improved, but its state is unknown now. The alert stays open in case the fault returns.
+          failing again     | hold leader . .; -leader . .; leader             | The check "leader" of db fails again.
+          a warning remains | hold leader disk@n1 . .; -leader . .             | The fault that this alert reported has passed, but db is not healthy yet. The alert stays open in case the fault returns.
+          the rest goes on  | hold n2 n3 . . .; -n2 -n3 web@n2 web@n3 . . . .  | db has recovered. The incident is still open for web.
+          """)
+  void alertThatWaitsForItsEnd_saysWhatIsTrueNow(String name, String steps, String summary) {
+    run(steps);
+
+    assertThat(firing())
+        .filteredOn(alert -> alert.name().component().equals("db"))
+        .singleElement()
+        .satisfies(alert -> assertThat(alert.notes().summary()).isEqualTo(summary))
+        .satisfies(alert -> assertThat(alert.notes().runbook()).endsWith("Then act."));
+  }
+
   @Test
   void removedComponent_saysSoOnce() {
     run("leader; cut:db .");

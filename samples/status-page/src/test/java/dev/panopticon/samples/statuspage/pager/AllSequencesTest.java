@@ -3,7 +3,9 @@ package dev.panopticon.samples.statuspage.pager;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.panopticon.core.cluster.Cluster;
+import dev.panopticon.core.incident.AlertMessage;
 import dev.panopticon.core.incident.Incident;
+import dev.panopticon.core.internal.message.AlertTexts;
 import dev.panopticon.core.rating.Rating;
 import dev.panopticon.core.sample.Answer;
 import dev.panopticon.core.sample.Labels;
@@ -12,6 +14,7 @@ import dev.panopticon.core.sample.Sample;
 import dev.panopticon.core.sample.Snapshot;
 import dev.panopticon.core.watch.IncidentEvent;
 import dev.panopticon.core.watch.Round;
+import dev.panopticon.core.watch.Subject;
 import dev.panopticon.core.watch.TrackerState;
 import dev.panopticon.prometheus.internal.alerting.AlertmanagerApi;
 import dev.panopticon.rules.RuleFiles;
@@ -26,6 +29,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,6 +44,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  *   <li>An outage that is measured for its hold time has an alert.
  *   <li>Only a failing sample pages, and the same outage does not page twice.
  *   <li>An alert ends only while all checks pass, and at most five minutes after the last failure.
+ *   <li>The text of an alert follows the samples, also while the alert only waits for its end.
  * </ol>
  */
 class AllSequencesTest {
@@ -69,7 +74,12 @@ class AllSequencesTest {
 
   /** A tracker after some polls. */
   private record Played(
-      Cluster rules, boolean acknowledges, String polls, TrackerState state, int pages) {
+      Cluster rules,
+      boolean acknowledges,
+      String polls,
+      TrackerState state,
+      int pages,
+      Optional<AlertMessage> message) {
     Played then(char poll) {
       Instant at = START.plus(POLL.multipliedBy(polls.length()));
       Round round = state.step(rules, snapshot(rules, poll, at)).orElseThrow();
@@ -84,7 +94,23 @@ class AllSequencesTest {
                   : next;
         }
       }
-      return new Played(rules, acknowledges, polls + poll, next, pages + paged);
+      return new Played(rules, acknowledges, polls + poll, next, pages + paged, message(round));
+    }
+
+    private Optional<AlertMessage> message(Round round) {
+      for (Incident incident : round.state().incidents()) {
+        for (Incident.Alert alert : incident.alerts()) {
+          if (alert.severity() == Rating.CRITICAL) {
+            AlertTexts texts = new AlertTexts(round.status(), round::isMuted);
+            return Optional.of(texts.of(incident, alert, message, START));
+          }
+        }
+      }
+      return Optional.empty();
+    }
+
+    boolean isHealthy() {
+      return state.subjects().get(Subject.component("db")).standing().rating().isHealthy();
     }
 
     boolean hasAlert() {
@@ -123,7 +149,9 @@ class AllSequencesTest {
       String start,
       String letters,
       int length) {
-    Played played = new Played(rules(query, recoverFor), acknowledges, "", TrackerState.empty(), 0);
+    Played played =
+        new Played(
+            rules(query, recoverFor), acknowledges, "", TrackerState.empty(), 0, Optional.empty());
     Played spared = played;
     for (char poll : start.toCharArray()) {
       played = played.then(poll);
@@ -146,6 +174,7 @@ class AllSequencesTest {
       assertThat(now.pages()).as("pages of %s", now).isEqualTo(withoutGaps.pages());
       assertThat(now.hasAlert()).as("alert after %s", now).isEqualTo(withoutGaps.hasAlert());
       assertFollowsSamples(before, now, withoutGaps.polls());
+      now.message().ifPresent(message -> assertTellsTheTruth(message.summary(), now));
       playAll(now, withoutGaps, letters, length - 1);
     }
   }
@@ -160,6 +189,17 @@ class AllSequencesTest {
     if (before.hasAlert() && !now.hasAlert()) {
       assertThat(now.polls()).as("polls until the end of an alert").matches(".*[.r]");
     }
+  }
+
+  private static void assertTellsTheTruth(String summary, Played now) {
+    if (now.polls().matches(".*[wb]")) {
+      assertThat(summary).as("after %s", now).contains("fails");
+    } else if (now.polls().endsWith("?")) {
+      assertThat(summary).as("after %s", now).doesNotContain("has recovered");
+    } else if (now.polls().endsWith(".") && now.isHealthy()) {
+      assertThat(summary).as("after %s", now).startsWith("db has recovered.");
+    }
+    assertThat(summary).as("after %s", now).doesNotContain("is healthy");
   }
 
   private static void assertEnds(Played played) {
