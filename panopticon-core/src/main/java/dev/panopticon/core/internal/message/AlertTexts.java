@@ -119,10 +119,7 @@ public final class AlertTexts {
           kept, id + (status.cluster().discovery().isPresent() ? IS_NOT_FOUND : WAS_REMOVED));
     }
     WaitingAlertTexts waiting = new WaitingAlertTexts(incident, alert, component, status);
-    boolean isRated =
-        !alert.severity().isWorseThan(component.rating())
-            || blamed(component, alert.severity()).isPresent();
-    if (states.isEmpty() || (!isRated && waiting.returned().isPresent())) {
+    if (states.isEmpty()) {
       return waiting.after(kept);
     }
     if (Set.of(Failure.State.UNSEEN, Failure.State.REMOVED).containsAll(states)) {
@@ -134,6 +131,9 @@ public final class AlertTexts {
         .filter(one -> one.severity() == alert.severity())
         .allMatch(one -> NodeOwners.isOfOwner(one.place()))) {
       return ofOwner(component, failures, start).orElse(kept);
+    }
+    if (alert.severity().isWorseThan(component.rating()) && waiting.pending().isPresent()) {
+      return waiting.after(kept);
     }
     List<String> nodes = alert.group().nodes();
     List<String> gone =

@@ -1,6 +1,7 @@
 package dev.panopticon.core.internal.message;
 
 import dev.panopticon.core.check.CheckStatus;
+import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.incident.AlertMessage;
@@ -23,60 +24,63 @@ record WaitingAlertTexts(
 
   /** Returns the message, which keeps the runbook and the links of the last one. */
   AlertMessage after(AlertMessage last) {
-    String summary = returned().map(this::failsAgain).orElseGet(() -> recovery() + " " + reason());
-    List<String> reasons = checks().stream().map(WaitingAlertTexts::line).toList();
+    String summary = pending().map(this::failsNow).orElseGet(() -> recovery() + " " + reason());
+    List<String> reasons =
+        Stream.concat(pending().stream(), reported().stream())
+            .map(WaitingAlertTexts::line)
+            .distinct()
+            .toList();
     return AlertTexts.message(
         summary, reasons.isEmpty() ? List.of(summary) : reasons, last.runbook(), last.links());
   }
 
-  /** Returns a check that fails again, while its new rating still waits for the hold time. */
-  Optional<CheckStatus> returned() {
-    return checks().stream()
+  /** Returns a check whose samples fail, while its new rating still waits for the hold time. */
+  Optional<CheckStatus> pending() {
+    return component.checks().stream()
         .filter(check -> alert.severity().isWorseThan(check.rating()))
         .filter(check -> !alert.severity().isWorseThan(check.freshFault()))
-        .filter(check -> failures().anyMatch(failure -> hasReturned(failure, check)))
         .findFirst();
   }
 
-  /** A check of several targets may fail for one that this alert does not report. */
-  private boolean hasReturned(Failure failure, CheckStatus check) {
-    String target = failure.place().target();
-    return failure.lasts()
-        && failure.severity() == alert.severity()
-        && failure.place().check().equals(check.check().id())
-        && (target.isEmpty()
-            || check.measured().voters().stream()
-                .anyMatch(one -> one.voter().equals(target) && one.rating() == failure.severity()));
-  }
-
-  private Stream<Failure> failures() {
-    return incident.failures().stream()
-        .filter(one -> one.place().component().equals(alert.component()));
-  }
-
-  private List<CheckStatus> checks() {
-    List<String> ids = failures().map(one -> one.place().check()).toList();
+  private List<CheckStatus> reported() {
+    List<String> ids =
+        incident.failures().stream()
+            .map(Failure::place)
+            .filter(place -> place.component().equals(alert.component()))
+            .map(Failure.Place::check)
+            .toList();
     return component.checks().stream().filter(one -> ids.contains(one.check().id())).toList();
   }
 
   private static String line(CheckStatus check) {
-    return EndedAlertTexts.reason(check.measured().rating().isHealthy() ? check : check.measured());
+    CheckStatus measured = check.measured();
+    return isIdle(measured) && check.rating().isHealthy()
+        ? check.check().id() + " has no requests to measure"
+        : EndedAlertTexts.reason(measured.rating().isHealthy() ? check : measured);
   }
 
-  private String failsAgain(CheckStatus check) {
+  /** After a gap, such a check passes until its rates can be computed again. */
+  private static boolean isIdle(CheckStatus measured) {
+    return measured.rating().isHealthy()
+        && measured.check().idle().isPresent()
+        && measured.voters().stream().allMatch(VoterStatus::isIdle);
+  }
+
+  private String failsNow(CheckStatus check) {
     String title = check.check().about().title();
-    return "The check \"%s\" of %s fails again."
-        .formatted(title.isEmpty() ? check.check().id() : title, alert.component());
+    return "%s had improved, but its check \"%s\" fails now."
+        .formatted(alert.component(), title.isEmpty() ? check.check().id() : title);
   }
 
   private String recovery() {
     String id = alert.component();
+    List<CheckStatus> measured = reported().stream().map(CheckStatus::measured).toList();
     if (component.rating() == Rating.UNKNOWN
-        || !checks().stream().allMatch(check -> check.measured().isAnswered())) {
+        || measured.stream().anyMatch(check -> !check.isAnswered() || isIdle(check))) {
       return id + " had improved, but its state is unknown now.";
     }
     if (!component.rating().isHealthy()
-        || !checks().stream().allMatch(check -> check.freshFault().isHealthy())) {
+        || !measured.stream().allMatch(check -> check.freshFault().isHealthy())) {
       return "The fault that this alert reported has passed, but %s is not healthy yet."
           .formatted(id);
     }

@@ -7,6 +7,7 @@ import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.watch.AcknowledgedFaults;
 import dev.panopticon.core.watch.Round;
+import dev.panopticon.core.watch.Subject;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -52,6 +53,9 @@ public final class ActiveAlerts {
   /** The id and the reason of each cause that has one, such as an image that is missing. */
   private final Set<List<String>> reasons = new HashSet<>();
 
+  /** The checks whose latest samples are as bad as the alert of their component. */
+  private final Set<Subject> failing = new HashSet<>();
+
   private long changes;
   private long acceptedChanges;
   private boolean isSent;
@@ -79,8 +83,8 @@ public final class ActiveAlerts {
   /**
    * The alerts that an Alertmanager should get.
    *
-   * @param changes grows with the first round, and whenever an alert begins or ends, or its cause
-   *     gets a new reason
+   * @param changes grows with the first round, and whenever an alert begins or ends, its cause gets
+   *     a new reason, or a check of its component begins to fail
    */
   record Notice(
       long changes, List<Alert> firing, List<Resolved> resolved, Optional<Heartbeat> heartbeat) {
@@ -158,7 +162,9 @@ public final class ActiveAlerts {
     }
     // Alertmanager waits before its first notification, which can still get the reason.
     boolean hasNewReason = noteReasons(wanted.isEmpty() ? List.of() : round.status().causes());
-    changes += wanted.keySet().equals(firing.keySet()) && !hasNewReason ? 0 : 1;
+    // The text that Alertmanager has may still say that the check passes.
+    boolean hasNewFault = noteFailing(wanted.keySet(), round.status());
+    changes += wanted.keySet().equals(firing.keySet()) && !hasNewReason && !hasNewFault ? 0 : 1;
     for (Alert alert : firing.values()) {
       if (!wanted.containsKey(alert.name())) {
         Alert ended =
@@ -189,6 +195,19 @@ public final class ActiveAlerts {
             .collect(Collectors.toSet());
     reasons.retainAll(present);
     return reasons.addAll(present);
+  }
+
+  /** Remembers the failing checks of some alerts, and returns true if one of them is new. */
+  private boolean noteFailing(Set<Alert.Name> names, ClusterStatus status) {
+    Set<Subject> present = new HashSet<>();
+    for (Alert.Name name : names) {
+      status.component(name.component()).stream()
+          .flatMap(component -> component.checks().stream())
+          .filter(check -> !name.severity().isWorseThan(check.freshFault()))
+          .forEach(check -> present.add(Subject.check(name.component(), check.check().id())));
+    }
+    failing.retainAll(present);
+    return failing.addAll(present);
   }
 
   /** Returns whether the component of an alert, or its cause, is measured as failing. */

@@ -263,7 +263,9 @@ class AlertLifecycleTest {
           """
           repaired          | hold leader . .; -leader . .                     | db has recovered. The alert stays open in case the fault returns.
           in a gap          | hold leader . .; -leader . .; gap                | db had improved, but its state is unknown now. The alert stays open in case the fault returns.
-          failing again     | hold leader . .; -leader . .; leader             | The check "leader" of db fails again.
+          failing again     | hold leader . .; -leader . .; leader             | db had improved, but its check "leader" fails now.
+          another one fails | hold leader . .; -leader . . db@n1 db@n2         | db had improved, but its check "db" fails now.
+          without requests  | hold leader . .; -leader . . idle                | db had improved, but its state is unknown now. The alert stays open in case the fault returns.
           a warning remains | hold leader disk@n1 . .; -leader . .             | The fault that this alert reported has passed, but db is not healthy yet. The alert stays open in case the fault returns.
           the rest goes on  | hold n2 n3 . . .; -n2 -n3 web@n2 web@n3 . . . .  | db has recovered. The incident is still open for web.
           """)
@@ -275,6 +277,19 @@ class AlertLifecycleTest {
         .singleElement()
         .satisfies(alert -> assertThat(alert.notes().summary()).isEqualTo(summary))
         .satisfies(alert -> assertThat(alert.notes().runbook()).endsWith("Then act."));
+  }
+
+  @Test
+  void faultThatReturns_isSentAtOnce_andOnlyOnce() {
+    run("hold leader . .; -leader . .");
+    long before = alerts.notice(now, now).changes();
+
+    faults.add("leader");
+    round();
+    assertThat(alerts.notice(now, now).changes()).isEqualTo(before + 1);
+
+    run(". . .");
+    assertThat(alerts.notice(now, now).changes()).isEqualTo(before + 1);
   }
 
   @Test
@@ -480,7 +495,11 @@ class AlertLifecycleTest {
       db.check(check("disk").combine(Combination.worst()).atMost(Rating.WARNING).build());
     }
     if (!faults.contains("cut:leader")) {
-      db.check(check("leader").build());
+      Check.Builder leader = check("leader");
+      if (faults.contains("idle")) {
+        leader.idle(Condition.atLeast(1));
+      }
+      db.check(leader.build());
     }
     Voters namespaces = new Voters(List.of("namespace"), 0, List.of(), Optional.empty(), true);
     Bands any = Bands.healthy(Condition.atLeast(0));
