@@ -142,6 +142,7 @@ public record FoundAlert(
 
   /**
    * A failure that this alert does not report is yet to be announced, unless it had only paused.
+   * One that is worse than this alert always is, or nothing would raise the alert again.
    */
   private void assign(TrackedFailure failure, TrackedIncident home) {
     if (reports(failure.place) && !failure.severity.isWorseThan(alert.severity())) {
@@ -152,6 +153,7 @@ public record FoundAlert(
       failure.moveTo(home);
     } else if (failure.isAnnounced()
         && ((failure.isFailing() && failure.returns == 0 && !reportsWorse(failure))
+            || (failure.lasts() && failure.severity.isWorseThan(alert.severity()))
             || !home.equals(failure.incident))) {
       failure.notice = Notice.WAITING;
     }

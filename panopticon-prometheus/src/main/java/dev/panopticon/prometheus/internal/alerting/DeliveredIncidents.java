@@ -170,7 +170,9 @@ final class DeliveredIncidents {
       acknowledged.computeIfPresent(
           alert.name().component(),
           (id, one) -> wouldPageTwice(one, alert) ? null : endedIfReopened(one, alert));
-      incidents = withTimeOfPage(alert).addTo(incidents, isUnlisted, round.status().at());
+      if (!wasOnlyWaiting(alert)) {
+        incidents = withTimeOfPage(alert).addTo(incidents, isUnlisted, round.status().at());
+      }
     }
     incidents = round.incidentsAfter(incidents, options());
   }
@@ -193,6 +195,27 @@ final class DeliveredIncidents {
     return alert.name().reopened().filter(one.at().plusMillis(1)::equals).isPresent()
         ? Acknowledged.ended(one.at())
         : one;
+  }
+
+  /**
+   * Returns whether the saved state has this alert, all its failures had recovered, and nobody has
+   * measured one since. The incidents then know more than Alertmanager does, and the alert must not
+   * be taken for that of a new failure.
+   */
+  private boolean wasOnlyWaiting(Alert listed) {
+    Alert.Name name = listed.name();
+    List<Failure> saved =
+        restored.stream()
+            .filter(incident ->
+                incident.alerts().stream()
+                    .anyMatch(own -> Alert.Name.of(name.cluster(), own).equals(name)))
+            .flatMap(incident -> incident.failures().stream())
+            .filter(one -> one.lasts() && one.notice() == Failure.Notice.ANNOUNCED)
+            .filter(one -> one.place().component().equals(name.component()))
+            .filter(one -> one.severity() == name.severity())
+            .toList();
+    return saved.stream().allMatch(Incidents::hasPaused)
+        && saved.stream().anyMatch(one -> listed.seenAt().isBefore(one.course().changedAt()));
   }
 
   /** Alertmanager knows when a fault began. Only a saved state knows that it paged later. */
