@@ -39,8 +39,7 @@ record Muting(
 
   /** An acknowledgement that ends during a gap pages once its failure is seen again. */
   private void afterAcknowledgement(Alert alert) {
-    if (incident.announced(alert.component()).stream().noneMatch(this::mayPage)
-        || isAboutToImprove(alert)) {
+    if (!isMeasured(alert) || isAboutToImprove(alert)) {
       return;
     }
     // A page under a silence is not delivered, unless it has a new label.
@@ -53,6 +52,18 @@ record Muting(
         // After a restart, the same acknowledgement must give the same label.
         .ifPresent(
             at -> alerts.reopen(incident, alert, Reason.ACKNOWLEDGEMENT_ENDED, at.plusMillis(1)));
+  }
+
+  /** A service without instances counts no requests, so a covered failure may be all that shows. */
+  private boolean isMeasured(Alert alert) {
+    List<TrackedFailure> announced = incident.announced(alert.component());
+    return announced.stream().anyMatch(this::mayPage)
+        || (announced.stream().anyMatch(one -> one.state == State.HELD)
+            && incident
+                .lasting()
+                .filter(one -> one.component().equals(alert.component()))
+                .filter(one -> one.severity == alert.severity() && !round.isMuted(one))
+                .anyMatch(TrackedFailure::isFailing));
   }
 
   /** A milder failure must not repeat the page for an outage that seems to be over. */

@@ -166,7 +166,8 @@ public final class AcknowledgementRepository {
         .values()
         .removeIf(one -> one.isOver(status) || one.at().plus(KEEPS_EXCEEDED).isBefore(status.at()));
     exceeded.forEach((id, one) -> {
-      if (inherited.remove(id)) {
+      // A delivery that knows it would otherwise hear of its end one round after Alertmanager.
+      if (inherited.remove(id) && !reviewed.contains(one)) {
         before.add(one);
       }
     });
