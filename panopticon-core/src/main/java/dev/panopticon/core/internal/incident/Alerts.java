@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Begins and reopens the alerts of incidents. An alert never leaves its group. */
 final class Alerts {
@@ -55,7 +56,7 @@ final class Alerts {
     Grouping group =
         old.map(Alert::group)
             .filter(one -> !one.service().isEmpty())
-            .map(one -> new Grouping(one.service(), one.nodes(), one.cause()))
+            .map(one -> new Grouping(one.service(), withNodesOf(failure, one.nodes()), one.cause()))
             .orElseGet(() -> group(incident, failure));
     if (failure.severity.isWorseThan(incident.severity())) {
       incident.pagedAt = since;
@@ -65,6 +66,16 @@ final class Alerts {
     if (failure.isCritical()) {
       raised.add(new Storms.Page(incident, Objects.requireNonNull(incident.alerts.get(id))));
     }
+  }
+
+  /** A raised alert also names the node that has made it worse, which may outlast the first. */
+  private static List<String> withNodesOf(TrackedFailure failure, List<String> nodes) {
+    return nodes.isEmpty()
+        ? nodes
+        : Stream.concat(nodes.stream(), failure.place.nodes().stream())
+            .distinct()
+            .sorted()
+            .toList();
   }
 
   /** Returns the alerts that have become critical in this round. */

@@ -58,6 +58,9 @@ record FailureStates(Observation round, Blame blame, Acknowledgements acknowledg
     if (severity == Rating.UNKNOWN && !failure.isAnnounced() && reading.inEffect() != severity) {
       return State.OVER;
     }
+    if (!failure.isAnnounced() && round.isReplacedByCheck(failure.place, severity)) {
+      return State.OVER;
+    }
     if (!severity.isWorseThan(reading.fresh())) {
       return isAnother(failure) ? State.OVER : State.FAILING;
     }

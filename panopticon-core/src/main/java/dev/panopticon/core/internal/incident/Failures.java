@@ -27,10 +27,11 @@ final class Failures {
     known.forEach(failure -> byCheck.at(failure.place).add(failure));
     List<TrackedFailure> lasted =
         known.stream().filter(one -> one.lasts() && !NodeOwners.isOfOwner(one.place)).toList();
+    List<TrackedFailure> unrepaired = lasted.stream().filter(one -> !one.hasPaused()).toList();
     states.next(lasted).forEach((failure, next) -> failure.change(next, round));
     lasted.stream()
         .filter(one -> !one.lasts() && one.isAnnounced())
-        .forEach(this::continueIfMilder);
+        .forEach(one -> continueIfMilder(one, unrepaired));
     new NewFailures(round, blame, acknowledgements, byCheck, past).openAll();
     known.stream()
         .filter(one -> one.lasts() && NodeOwners.isOfOwner(one.place))
@@ -38,17 +39,24 @@ final class Failures {
     return byCheck.all();
   }
 
-  /** A check that has only improved stays in its incident, so that this is not resolved. */
-  private void continueIfMilder(TrackedFailure ended) {
+  /**
+   * A check that has only improved stays in its incident, so that this is not resolved.
+   *
+   * @param unrepaired the failures that had not passed before this round
+   */
+  private void continueIfMilder(TrackedFailure ended, List<TrackedFailure> unrepaired) {
     Place place = ended.place;
     Rating rest =
         round
             .read(place)
             .map(one ->
                 one.isHidden() ? one.inEffect() : Rating.worst(one.inEffect(), one.measured()))
-            .orElse(Rating.HEALTHY);
+            .orElseGet(() -> lastRatingOfRemoved(place, unrepaired));
     if (states.isExcusedLater(ended)) {
       rest = Rating.worst(rest, Rating.WARNING);
+    }
+    if (rest == Rating.CRITICAL && !place.nodes().isEmpty()) {
+      rest = Rating.WARNING; // the outage is that of further nodes, but its own are still lost
     }
     boolean hasFailure =
         byCheck.at(place).stream()
@@ -66,5 +74,13 @@ final class Failures {
       milder.moveTo(ended.incident);
       byCheck.at(place).add(milder);
     }
+  }
+
+  private static Rating lastRatingOfRemoved(Place place, List<TrackedFailure> unrepaired) {
+    return unrepaired.stream()
+        .filter(one -> one.component().equals(place.component()))
+        .filter(one -> one.place.check().equals(place.check()))
+        .map(one -> one.severity)
+        .reduce(Rating.HEALTHY, Rating::worst);
   }
 }

@@ -232,6 +232,14 @@ final class Observation {
     return places;
   }
 
+  /** Returns whether a rating that came from dependencies now comes from a check of its own. */
+  boolean isReplacedByCheck(Place place, Rating severity) {
+    return place.check().isEmpty()
+        && status.component(place.component()).stream()
+            .flatMap(component -> component.troubled().stream())
+            .anyMatch(check -> check.rating() == severity);
+  }
+
   Place place(String component, String check, String target) {
     String family =
         status.cluster().discovery().stream()

@@ -81,6 +81,10 @@ class PagerSimulationTest {
           as an exceeding fault ends  | disk low, settle, acknowledge db, lose node2, settle, return node2, %swait
           between two gaps            | timeout failed, settle, answer failed, %swait, prometheus down, settle, prometheus up
           as a second outage begins   | fail cache node1, lose node2, settle, return node2, wait, wait, release flawed, wait, %swait
+          as a warning follows a repair | release bad, settle, release good, wait, prometheus down, lose node3, settle, prometheus up, wait, %swait
+          as another address follows a repaired one | fail probe login, later, prometheus down, repair probe login, settle, prometheus up, fail probe blog, wait, %swait
+          as a symptom returns with a fault of its own | fail cache node1, fail cache node2, settle, repair-all, wait, wait, release flawed, wait, %swait
+          as an acknowledgement is taken back | disk low, wait, wait, acknowledge db, wait, take-back, %swait
           """)
   void restart_atARareMoment_changesNoNotification(String name, String story) {
     assertThat(received(List.of(story.formatted("restart, ").split(", ", -1))))
@@ -217,6 +221,15 @@ class PagerSimulationTest {
           an acknowledgement outlasts a maintenance | lose node2, wait, wait, acknowledge db, maintain node2, settle, end-maintenance, wait, disk low
           a storm begins with two groups of one incident | maintain node3, fail db node3, lose node2, wait, lose node3, repair host node2, repair db node3, wait, lose node2
           the page stops after an acknowledgement   | fail probe blog, wait, wait, acknowledge probe, page down, settle
+          the first of two lost nodes returns       | lose node1, wait, wait, lose node2, settle, repair host node1, later
+          taken back while no instance counts requests | fail cache node1, fail cache node2, settle, lose node2, lose node1, wait, wait, lose node3, wait, acknowledge web, take-back
+          removed while a lost node keeps a warning | lose node3, lose node2, settle, return node2, wait, rules cut-off
+          removed just after an outage became a warning | lose node2, disk full, wait, wait, disk low, wait, rules cut-off
+          the same, beside a failed machine         | fail host node2, disk full, settle, disk low, wait, rules cut-off
+          an outage returns while the page is down  | lose node3, fail cache node1, wait, return node3, wait, fail cache node2, page down
+          an outage becomes a warning during a restart | lose node3, wait, wait, timeout host, lose node2, repair db node2, settle, return node3, wait, page down
+          a fault of its own follows a muted dependency | maintain host, lose node1, wait, fail cache node2, wait, return node1
+          a further node is lost long after an improvement | release flawed, lose node2, lose node3, settle, return node3, wait, wait, wait, wait, fail cache node2, settle, lose node1
           """)
   void rareSequence_keepsTheRule(String name, String events) {
     List<Routing> routings =
