@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,6 +34,10 @@ import java.util.stream.Stream;
 public final class PlainAlertFloor {
   public static final Query QUERY = Query.of(PlainAlerts.QUERY);
 
+  /** The value of a label in a selector, or one of its alternatives. */
+  private static final Pattern NAME = Pattern.compile("(?<=[\"|(])[^\"|()]*(?=[\"|)])");
+
+  private final Map<Query, Set<String>> names = new HashMap<>();
   private final Map<Instant, Set<Labels>> active = new HashMap<>();
   private final Map<Labels, Instant> since = new HashMap<>();
   private final Set<List<Object>> paged = new HashSet<>();
@@ -126,9 +131,11 @@ public final class PlainAlertFloor {
     Instant now = round.status().at();
     Set<Labels> alerts = active.getOrDefault(now, Set.of());
     since.keySet().retainAll(alerts);
+    Map<String, List<ComponentStatus>> about =
+        alerts.isEmpty() ? Map.of() : bySubject(round.status());
     for (Labels alert : alerts) {
       Instant start = since.computeIfAbsent(alert, first -> now);
-      List<ComponentStatus> subjects = about(alert, round.status());
+      List<ComponentStatus> subjects = about.getOrDefault(alert.value("subject"), List.of());
       Duration age = Duration.between(start, now);
       if (subjects.stream().anyMatch(one -> isPaged(one, round))) {
         paged.add(List.of(alert, start));
@@ -158,18 +165,28 @@ public final class PlainAlertFloor {
     return new ArrayList<>(shortfalls.values());
   }
 
-  /** Returns the components that select the subject by name, or that have a failing vote for it. */
-  private static List<ComponentStatus> about(Labels alert, ClusterStatus status) {
-    String subject = alert.value("subject");
-    Pattern selected = Pattern.compile("[\"|(]" + Pattern.quote(subject) + "[\"|)]");
-    return status.components().stream()
-        .filter(one ->
-            one.checks().stream()
-                .anyMatch(check ->
-                    failingVoters(check).anyMatch(voter -> voter.identity().contains(subject))
-                        || check.check().queries().stream()
-                            .anyMatch(query -> selected.matcher(query.text()).find())))
-        .toList();
+  /** Returns for each subject the components that select it, or that have a failing vote for it. */
+  private Map<String, List<ComponentStatus>> bySubject(ClusterStatus status) {
+    Map<String, List<ComponentStatus>> all = new HashMap<>();
+    for (ComponentStatus component : status.components()) {
+      Set<String> subjects = new HashSet<>();
+      for (CheckStatus check : component.checks()) {
+        failingVoters(check).forEach(voter -> subjects.addAll(voter.identity()));
+        check.check().queries().forEach(query -> subjects.addAll(namesIn(query)));
+      }
+      subjects.forEach(one -> all.computeIfAbsent(one, first -> new ArrayList<>()).add(component));
+    }
+    return all;
+  }
+
+  private Set<String> namesIn(Query query) {
+    return names.computeIfAbsent(
+        query,
+        first ->
+            NAME.matcher(query.text())
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.toSet()));
   }
 
   private static Stream<VoterStatus> failingVoters(CheckStatus check) {
