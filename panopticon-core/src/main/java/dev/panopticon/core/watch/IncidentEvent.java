@@ -2,7 +2,6 @@ package dev.panopticon.core.watch;
 
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.incident.AlertMessage;
-import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.internal.incident.Incidents;
 import dev.panopticon.core.internal.message.AlertTexts;
@@ -94,12 +93,7 @@ public record IncidentEvent(
   }
 
   private AlertMessage messageOfEnded(Incident.Alert alert, ClusterStatus status) {
-    Set<String> checks =
-        incident.failures().stream()
-            .map(Failure::place)
-            .filter(place -> place.component().equals(alert.component()))
-            .map(Failure.Place::check)
-            .collect(Collectors.toSet());
+    Set<String> checks = EndedAlertTexts.checksOf(incident, alert);
     return EndedAlertTexts.of(
         alert.component(), alert.group().nodes(), checks, Optional.empty(), status);
   }

@@ -5,10 +5,13 @@ import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.incident.AlertMessage;
+import dev.panopticon.core.incident.Failure;
+import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.internal.text.Text;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Describes the end of an alert. */
 public final class EndedAlertTexts {
@@ -39,6 +42,15 @@ public final class EndedAlertTexts {
         reasons.isEmpty() ? List.of(summary) : reasons,
         last.map(AlertMessage::runbook).orElse(""),
         last.map(AlertMessage::links).orElse(""));
+  }
+
+  /** Returns the ids of the checks that have failed in the component of an alert. */
+  public static Set<String> checksOf(Incident incident, Incident.Alert alert) {
+    return incident.failures().stream()
+        .map(Failure::place)
+        .filter(place -> place.component().equals(alert.component()))
+        .map(Failure.Place::check)
+        .collect(Collectors.toSet());
   }
 
   /** Returns a sentence that says that lost nodes are back; empty unless they all are. */

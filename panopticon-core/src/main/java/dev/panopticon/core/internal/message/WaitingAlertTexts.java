@@ -5,13 +5,13 @@ import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.incident.AlertMessage;
-import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.internal.incident.ShownIncident;
 import dev.panopticon.core.internal.text.Text;
 import dev.panopticon.core.rating.Rating;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -24,9 +24,10 @@ record WaitingAlertTexts(
 
   /** Returns the message, which keeps the runbook and the links of the last one. */
   AlertMessage after(AlertMessage last) {
-    String summary = pending().map(this::failsNow).orElseGet(() -> recovery() + " " + reason());
+    Optional<CheckStatus> pending = pending();
+    String summary = pending.map(this::failsNow).orElseGet(() -> recovery() + " " + reason());
     List<String> reasons =
-        Stream.concat(pending().stream(), reported().stream())
+        Stream.concat(pending.stream(), reported().stream())
             .map(WaitingAlertTexts::line)
             .distinct()
             .toList();
@@ -43,12 +44,7 @@ record WaitingAlertTexts(
   }
 
   private List<CheckStatus> reported() {
-    List<String> ids =
-        incident.failures().stream()
-            .map(Failure::place)
-            .filter(place -> place.component().equals(alert.component()))
-            .map(Failure.Place::check)
-            .toList();
+    Set<String> ids = EndedAlertTexts.checksOf(incident, alert);
     return component.checks().stream().filter(one -> ids.contains(one.check().id())).toList();
   }
 
