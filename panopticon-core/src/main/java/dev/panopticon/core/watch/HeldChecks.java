@@ -178,13 +178,22 @@ final class HeldChecks {
         !memory.streaks().isEmpty()
             && Signs.isBlackboxProbe(measured.check())
             && !aftermath.hasOutageOnTheWay(component, subject);
+    Streaks.Counting byTime =
+        isDown(component) ? Streaks.Counting.WITHOUT_SILENCE : Streaks.Counting.BY_TIME;
     return HoldTimeFilter.next(
         confirmed.contains(subject) && !isOld ? measured.rating() : inEffect,
         Gaps.resumed(memory, at),
         measured,
         at,
         aftermath.holds(component, measured, memory, checks) || isOld,
-        isByShare);
+        isByShare ? Streaks.Counting.BY_SHARE : byTime);
+  }
+
+  private boolean isDown(Component component) {
+    return component.checks().stream()
+        .filter(Signs::isLiveness)
+        .map(check -> before.subjects().get(Subject.check(component.id(), check.id())))
+        .anyMatch(tracked -> inEffect(tracked) == Rating.CRITICAL);
   }
 
   /** The origins of other queries or limits say nothing about the present ones. */

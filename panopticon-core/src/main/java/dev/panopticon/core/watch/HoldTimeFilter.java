@@ -58,7 +58,8 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
             Map.of(),
             FlappingDetector.none(),
             List.of());
-    return next(Rating.HEALTHY, healthy, raw, at, /* isAftermath= */ false, /* isByShare= */ false);
+    return next(
+        Rating.HEALTHY, healthy, raw, at, /* isAftermath= */ false, Streaks.Counting.BY_TIME);
   }
 
   /**
@@ -66,7 +67,6 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
    *
    * @param isAftermath whether its queries may still see an outage that has ended, or only a pause
    *     in one that has not
-   * @param isByShare whether it is a probe whose share of failures counts, as in {@link Streaks}
    */
   static HoldTimeFilter next(
       Rating inEffect,
@@ -74,7 +74,7 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
       CheckStatus raw,
       Instant at,
       boolean isAftermath,
-      boolean isByShare) {
+      Streaks.Counting counting) {
     HoldTimes times = raw.check().holdTimes();
     Optional<Known> standIn =
         raw.isAnswered() ? Optional.empty() : standIn(before, raw.check(), at);
@@ -96,10 +96,10 @@ record HoldTimeFilter(CheckStatus status, CheckMemory memory) {
                     before.changes(), measured != before.measured(), at, times.flapping());
     boolean hovers =
         mayHover && inEffect == Rating.WARNING && measured.isHealthy() && changes.at().size() > 1;
-    Streaks streaks = Streaks.next(inEffect, before, raw, at, isByShare);
+    Streaks streaks = Streaks.next(inEffect, before, raw, at, counting);
 
     Rating ofStreaks =
-        raw.isAnswered() ? streaks.rating(inEffect, times.worse(), at, isByShare) : Rating.HEALTHY;
+        raw.isAnswered() ? streaks.rating(inEffect, times.worse(), at, counting) : Rating.HEALTHY;
     Rating byHoldTimes =
         mustWait || hovers
             ? inEffect

@@ -91,6 +91,7 @@ record OutageParts(TrackerState before, ClusterStatus status) {
     return owner.checks().stream()
         .filter(outage ->
             accountsFor(outage, part)
+                || isReturning(outage, subject(owner, outage), part, silent)
                 || hasJustEnded(outage, subject(owner, outage), part, silent));
   }
 
@@ -142,6 +143,24 @@ record OutageParts(TrackerState before, ClusterStatus status) {
             .count();
     return votes.healthy() == 0
         || Signs.votes(part).silent() <= votes.expected() - votes.healthy() - stillHeard;
+  }
+
+  /**
+   * Returns whether a check still has its rating from the last outage, while the next one waits for
+   * its hold time. One missed scrape would otherwise page for that check.
+   */
+  private boolean isReturning(
+      CheckStatus outage, Subject ofOutage, CheckStatus part, Subject ofPart) {
+    Tracked tracked = tracked(ofOutage);
+    Tracked silent = tracked(ofPart);
+    return tracked != null
+        && silent != null
+        && tracked.ended().isPresent()
+        && tracked.inEffect().rating().isHealthy()
+        && part.rating() == silent.inEffect().rating()
+        && !silent.inEffect().since().isAfter(tracked.inEffect().since())
+        && isOnlySilent(part)
+        && accountsFor(outage.measured(), part);
   }
 
   /**

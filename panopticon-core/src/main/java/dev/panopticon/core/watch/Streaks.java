@@ -24,7 +24,8 @@ import java.util.stream.IntStream;
  * Lets a check that fails most of the time take effect, although it never fails for its whole
  * {@code for}. This applies to {@linkplain Signs#isOfAvailability checks of availability}. In other
  * checks, only silent voters count, because for a value such as the length of a queue, {@code for}
- * is meant to ignore peaks. {@link Waits} handles the checks with {@code recover-for}.
+ * is meant to ignore peaks. They do not count while the component is down, or the check would
+ * outlast that outage. {@link Waits} handles the checks with {@code recover-for}.
  *
  * <p>A streak begins with a failure. Its <em>lead</em> is the time for which the check has failed
  * since then, minus the time for which it has not. It is at most twice {@code for}, so that a long
@@ -58,17 +59,32 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
 
   private static final int PAUSES_TO_RECOVER = 8;
 
+  /** What adds up to a streak. */
+  enum Counting {
+    /** The time for which the check fails. */
+    BY_TIME,
+
+    /** The share of the probes that fail. */
+    BY_SHARE,
+
+    /** As {@link #BY_TIME}, but the component is down, which explains why the check is silent. */
+    WITHOUT_SILENCE
+  }
+
   /** Returns the streaks after a measurement. */
   static Streaks next(
-      Rating inEffect, CheckMemory before, CheckStatus raw, Instant at, boolean isByShare) {
+      Rating inEffect, CheckMemory before, CheckStatus raw, Instant at, Counting counting) {
     HoldTimes hold = raw.check().holdTimes();
     if (hold.worse().isZero()
         || !hold.better().isZero()
         || (raw.rating().isHealthy() && before.streaks().isEmpty())) {
       return NONE;
     }
+    boolean isByShare = counting == Counting.BY_SHARE;
     boolean counts =
-        raw.isAnswered() && (Signs.isOfAvailability(raw.check()) || failsOnlyBySilence(raw));
+        raw.isAnswered()
+            && (Signs.isOfAvailability(raw.check())
+                || (counting != Counting.WITHOUT_SILENCE && failsOnlyBySilence(raw)));
     Map<Rating, List<Instant>> times = new EnumMap<>(Rating.class);
     Set<String> failing = new TreeSet<>();
     for (Rating rating : ratings(raw.check())) {
@@ -190,7 +206,8 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
   }
 
   /** Returns the rating that these streaks put into effect, or keep in effect. */
-  Rating rating(Rating inEffect, Duration holdTime, Instant at, boolean isByShare) {
+  Rating rating(Rating inEffect, Duration holdTime, Instant at, Counting counting) {
+    boolean isByShare = counting == Counting.BY_SHARE;
     Rating worst = Rating.HEALTHY;
     for (Map.Entry<Rating, List<Instant>> entry : times.entrySet()) {
       List<Instant> streak = entry.getValue();
