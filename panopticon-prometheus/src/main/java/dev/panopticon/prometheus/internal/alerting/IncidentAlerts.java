@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Gives the alerts of incidents the form that Alertmanager takes. It decides nothing. */
 final class IncidentAlerts {
@@ -71,8 +72,20 @@ final class IncidentAlerts {
         name,
         start,
         texts.of(incident, alert, last.map(Alert::notes), start),
-        AlertEvidence.of(failures),
+        AlertEvidence.of(
+            Stream.concat(failures.stream(), unseen(incident, last)).distinct().toList()),
         isSeen || isNew ? now : last.map(Alert::seenAt).orElse(Instant.EPOCH));
+  }
+
+  /**
+   * Returns the failures that an alert had named before a gap. Without them, a replica that takes
+   * it over would page for them again.
+   */
+  private static Stream<Failure> unseen(Incident incident, Optional<Alert> last) {
+    return last.filter(one -> !one.evidence().checks().isEmpty()).map(Alert::asFound).stream()
+        .flatMap(named -> incident.failures().stream().filter(one -> named.reports(one.place())))
+        .filter(one -> one.state() == Failure.State.UNSEEN)
+        .filter(one -> one.notice() == Failure.Notice.ANNOUNCED);
   }
 
   /** Returns the id that the component of an earlier alert has now. */

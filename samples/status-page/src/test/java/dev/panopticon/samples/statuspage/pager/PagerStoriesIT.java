@@ -143,7 +143,21 @@ class PagerStoriesIT {
             List.of(new Outage(Outage.Kind.FAILED_REQUESTS, 300, 1_500, 300, 300, 2_220)),
             List.of(
                 new Plan(Mishap.RATES_TIME_OUT, 360, 480, 450),
-                new Plan(Mishap.NONE, -1, -1, 450))));
+                new Plan(Mishap.NONE, -1, -1, 450))),
+        Arguments.of(
+            "a replica takes over an alert in a gap that began with one good sample",
+            List.of(new Outage(Outage.Kind.FLAKY_PROBE, 300, 1_020, 540, 720, 1_740)),
+            List.of(new Plan(Mishap.NONE, -1, -1, -1), new Plan(Mishap.BLIND, 390, 510, -1))),
+        Arguments.of(
+            "a replica sees the end of a flaky store late, and the next outage follows",
+            List.of(
+                new Outage(Outage.Kind.FLAKY_STORE, 300, 1_500, 300, 300, 1_980),
+                new Outage(Outage.Kind.DEAD_STORE, 1_980, 2_160, 1_980, 1_980, 2_640)),
+            List.of(
+                new Plan(Mishap.BLIND, 1_485, 1_785, 540),
+                new Plan(Mishap.NONE, -1, -1, 450),
+                new Plan(Mishap.NONE, -1, -1, -1),
+                new Plan(Mishap.NONE, -1, -1, -1))));
   }
 
   @ParameterizedTest(name = "{0}")
