@@ -22,6 +22,20 @@ record IncidentChoice(Observation round, Blame blame, List<TrackedIncident> inci
 
   /** Returns the incident that a failure belongs to; empty if it needs a new one. */
   Optional<TrackedIncident> find(TrackedFailure failure) {
+    return withFailure(failure, one -> hasImprovedTo(one, failure)).or(() -> byCause(failure));
+  }
+
+  /** An outage that has only improved must not be resolved, whatever explains its warning. */
+  private static boolean hasImprovedTo(TrackedFailure outage, TrackedFailure failure) {
+    return failure.isAnnounced()
+        && failure.severity == Rating.WARNING
+        && outage.isCritical()
+        && outage.isAnnounced()
+        && outage.lasts()
+        && outage.place.equals(failure.place);
+  }
+
+  private Optional<TrackedIncident> byCause(TrackedFailure failure) {
     Place place = failure.place;
     if (blame.isSymptom(place)) {
       List<String> roots = blame.roots(place);

@@ -175,6 +175,9 @@ public final class Incidents {
   private Optional<Reason> news(TrackedFailure failure, TrackedIncident incident, Alert alert) {
     List<TrackedFailure> others = new ArrayList<>(incident.announced(failure.component()));
     others.remove(failure);
+    if (others.stream().anyMatch(one -> one.includes(failure))) {
+      return Optional.empty();
+    }
     boolean isFurtherTarget =
         !failure.place.target().isEmpty()
             && others.stream().anyMatch(one -> !one.place.target().isEmpty())

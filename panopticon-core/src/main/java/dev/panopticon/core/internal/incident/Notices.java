@@ -67,7 +67,10 @@ record Notices(
         && incidents.stream()
             .flatMap(TrackedIncident::lasting)
             .filter(one -> one.isCritical() && one.isAnnounced() && one.isAt(failure.place))
-            .anyMatch(one -> !one.place.nodes().isEmpty());
+            .filter(one -> !one.place.nodes().isEmpty())
+            .map(one -> Duration.between(one.passingSince(round), failure.since))
+            .anyMatch(
+                after -> after.compareTo(round.recoverFor(failure.place).plus(Times.IDLE)) <= 0);
   }
 
   /**

@@ -171,6 +171,15 @@ final class TrackedFailure {
         && place.target().equals(other.target());
   }
 
+  /** Returns whether this failure lasts, and another one is the same for some of its lost nodes. */
+  boolean includes(TrackedFailure other) {
+    return lasts()
+        && severity == other.severity
+        && isAt(other.place)
+        && !other.place.nodes().isEmpty()
+        && place.nodes().containsAll(other.place.nodes());
+  }
+
   boolean lasts() {
     return state != State.OVER;
   }
