@@ -46,6 +46,7 @@ record AlertEnds(Observation round, TrackedIncident incident) {
     // Alertmanager would not report the end of a silenced alert. A milder alert would notify,
     // which is needless for failures that are about to end.
     if (round.isSilenced(alert)
+        || waitsForSilenced(alert)
         || (own.stream().noneMatch(TrackedFailure::isFailing)
             && own.stream().anyMatch(one -> isFading(one, round)))) {
       return alert.severity();
@@ -54,6 +55,15 @@ record AlertEnds(Observation round, TrackedIncident incident) {
             own.stream(), incident.muted().filter(one -> one.component().equals(alert.component())))
         .map(one -> Rating.best(one.severity, alert.severity()))
         .reduce(Rating.HEALTHY, Rating::worst);
+  }
+
+  /** Alertmanager reports a group as resolved once its only firing alerts are silenced. */
+  private boolean waitsForSilenced(Alert alert) {
+    return alert.severity() == Rating.CRITICAL
+        && incident.announced(alert.component()).stream()
+            .anyMatch(one -> one.isCritical() && round.isWithin(Times.LINGER, one.changedAt))
+        && incident.alerts.values().stream()
+            .anyMatch(other -> other.severity() == Rating.CRITICAL && round.isSilenced(other));
   }
 
   /**

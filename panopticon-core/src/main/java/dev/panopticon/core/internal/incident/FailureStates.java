@@ -200,9 +200,7 @@ record FailureStates(Observation round, Blame blame, Acknowledgements acknowledg
         return true;
       }
     }
-    return !round.isSilenced(Objects.requireNonNull(incident.alerts.get(part.component())))
-        && incident.alerts.values().stream()
-            .anyMatch(alert -> alert.severity() == Rating.CRITICAL && round.isSilenced(alert));
+    return false;
   }
 
   /** For a target, a gap counts too, as it does towards its next outage. */

@@ -39,6 +39,12 @@ public final class ActiveAlerts {
   private final Map<Alert.Name, Alert> firing = new LinkedHashMap<>();
   private final Map<Alert.Name, Resolved> resolved = new LinkedHashMap<>();
 
+  /**
+   * The alerts of the saved state that were neither found in Alertmanager nor measured again. If it
+   * has lost them in a restart, their receivers must still hear of their end.
+   */
+  private final Map<Alert.Name, Alert> restored = new LinkedHashMap<>();
+
   /** The alerts that were silenced when they were last listed, and may have ended since. */
   private final Set<Alert.Name> silenced = new HashSet<>();
 
@@ -116,7 +122,7 @@ public final class ActiveAlerts {
     long before = changes;
     if (last == null) {
       firstRoundAt = now;
-
+      IncidentAlerts.before(round).forEach(alert -> restored.put(alert.name(), alert));
       changes++;
     } else {
       betweenRounds = Duration.between(lastRoundAt, now);
@@ -136,8 +142,9 @@ public final class ActiveAlerts {
     });
     endedLate.retainAll(resolved.keySet());
     resolved.values().stream()
-        .filter(end -> isUnsent(end, now))
+        .filter(end -> isUnsent(end, now) || restored.containsKey(end.alert().name()))
         .forEach(end -> endedLate.add(end.alert().name()));
+    restored.keySet().removeIf(name -> isSent && resolved.containsKey(name));
     incidents.setLateEnds(endedLate);
     incidents.update(round, acknowledged);
     evaluate(round, now);
@@ -150,6 +157,7 @@ public final class ActiveAlerts {
 
   private void evaluate(Round round, Instant now) {
     Map<Alert.Name, Alert> wanted = new LinkedHashMap<>();
+    Set<Alert.Name> withheld = new HashSet<>();
     IncidentAlerts alerts = new IncidentAlerts(round, firing, lastRoundAt);
     for (Incident incident : incidents.all()) {
       for (Alert alert : alerts.of(incident)) {
@@ -157,9 +165,16 @@ public final class ActiveAlerts {
         // first.
         if (!alert.seenAt().equals(Instant.EPOCH) || firing.containsKey(alert.name())) {
           wanted.put(alert.name(), notAfter(alert, now));
+        } else {
+          withheld.add(alert.name());
         }
       }
     }
+    restored.keySet().removeAll(wanted.keySet());
+    // The restored alerts that have ended are resolved below, as if this run had sent them.
+    restored.values().stream()
+        .filter(alert -> !withheld.contains(alert.name()) && !resolved.containsKey(alert.name()))
+        .forEach(alert -> firing.put(alert.name(), alert));
     // Alertmanager waits before its first notification, which can still get the reason.
     boolean hasNewReason = noteReasons(wanted.isEmpty() ? List.of() : round.status().causes());
     // The text that Alertmanager has may still say that the check passes.
@@ -321,6 +336,7 @@ public final class ActiveAlerts {
     Set<Alert.Name> unsent = new HashSet<>(firing.keySet());
     unsent.removeAll(listed);
     adopted.forEach(alert -> firing.put(alert.name(), alert));
+    restored.keySet().removeAll(firing.keySet());
     changes++;
     evaluate(round, machineTime.truncatedTo(ChronoUnit.MILLIS));
     resolved.keySet().removeAll(unsent);
@@ -328,6 +344,24 @@ public final class ActiveAlerts {
 
   private static Predicate<Incident.Alert> isUnlisted(Set<Alert.Name> listed, Round round) {
     return alert -> !listed.contains(Alert.Name.of(round.status().cluster().id(), alert));
+  }
+
+  /** Returns whether the saved state has an alert about which nothing is known yet. */
+  synchronized boolean hasRestored() {
+    return !restored.isEmpty();
+  }
+
+  /**
+   * Records when an Alertmanager has started. If it lacks a later alert of the saved state, another
+   * replica has resolved or replaced that.
+   */
+  synchronized void markStarted(Instant startedAt) {
+    for (Alert alert : List.copyOf(restored.values())) {
+      if (!alert.startsAt().isBefore(startedAt)) {
+        restored.remove(alert.name());
+        resolved.remove(alert.name());
+      }
+    }
   }
 
   /** Records that an Alertmanager may have the alerts, so that none may be dropped silently. */

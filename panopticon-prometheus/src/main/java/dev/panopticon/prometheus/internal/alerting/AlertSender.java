@@ -267,6 +267,9 @@ public final class AlertSender {
     List<Alert> found = AlertJson.read(listed);
     if (!hasAdopted) {
       alerts.adopt(found, now);
+      if (alerts.hasRestored()) {
+        alerts.markStarted(status().startedAt().orElse(Instant.EPOCH));
+      }
       found.stream().filter(alerts::wasOnlySender).forEach(others::acceptedEarlier);
     }
     List<JsonValue> silenced =

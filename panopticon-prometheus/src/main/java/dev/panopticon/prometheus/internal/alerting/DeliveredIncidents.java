@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
@@ -50,6 +51,9 @@ final class DeliveredIncidents {
 
   private List<Incident> restored = List.of();
 
+  /** Whether nothing but the first round has been applied to the restored incidents. */
+  private boolean isJustRestored;
+
   DeliveredIncidents(AlertSettings settings) {
     this.settings = settings;
   }
@@ -62,7 +66,8 @@ final class DeliveredIncidents {
   void update(Round round, Collection<AcknowledgedFaults> given) {
     review(given, round);
     List<Incident> tracked = round.earlierIncidents();
-    List<Incident> before = hasStarted ? Incidents.withAssigneesOf(tracked, incidents) : tracked;
+    List<Incident> before = hasStarted ? Incidents.acknowledgedAs(tracked, incidents) : tracked;
+    isJustRestored = !hasStarted;
     if (!hasStarted) {
       restored = tracked;
       hasStarted = true;
@@ -98,7 +103,7 @@ final class DeliveredIncidents {
     }
   }
 
-  /** Forgets the past acknowledgements of the components whose outage is over. */
+  /** Forgets the acknowledgements of components without an outage, unless they are passed again. */
   void forgetAcknowledgements() {
     Set<String> open = new HashSet<>();
     for (Incident incident : incidents) {
@@ -107,9 +112,7 @@ final class DeliveredIncidents {
           .filter(Failure::lasts)
           .forEach(one -> open.add(one.place().component()));
     }
-    acknowledged
-        .entrySet()
-        .removeIf(one -> one.getValue().hasEnded() && !open.contains(one.getKey()));
+    acknowledged.keySet().retainAll(open);
   }
 
   /** Has the next alert of a component notify, although Alertmanager has not reported an end. */
@@ -170,11 +173,30 @@ final class DeliveredIncidents {
       acknowledged.computeIfPresent(
           alert.name().component(),
           (id, one) -> wouldPageTwice(one, alert) ? null : endedIfReopened(one, alert));
+    }
+    if (isJustRestored) {
+      resume(found, isUnlisted, round);
+    }
+    for (Alert alert : found) {
       if (!wasOnlyWaiting(alert)) {
         incidents = withTimeOfPage(alert).addTo(incidents, isUnlisted, round.status().at());
       }
     }
     incidents = round.incidentsAfter(incidents, options());
+  }
+
+  /**
+   * The saved state is the tracker's. The alerts in Alertmanager add what only the earlier delivery
+   * knew, so the first round is repeated with that.
+   */
+  private void resume(List<Alert> found, Predicate<Incident.Alert> isUnlisted, Round round) {
+    isJustRestored = false;
+    for (Alert alert : found) {
+      if (saved(alert).isPresent() && !alert.evidence().checks().isEmpty()) {
+        beforeRound = withTimeOfPage(alert).addTo(beforeRound, isUnlisted, round.status().at());
+      }
+    }
+    incidents = round.incidentsAfter(beforeRound, options());
   }
 
   /**
@@ -198,9 +220,9 @@ final class DeliveredIncidents {
   }
 
   /**
-   * Returns whether the saved state has this alert, all its failures had recovered, and nobody has
-   * measured one since. The incidents then know more than Alertmanager does, and the alert must not
-   * be taken for that of a new failure.
+   * Returns whether the saved state has this alert, all its failures had recovered, and no replica
+   * has measured one since. The incidents then know more than Alertmanager does, and the alert must
+   * not be taken for that of a new failure.
    */
   private boolean wasOnlyWaiting(Alert listed) {
     Alert.Name name = listed.name();
@@ -221,13 +243,25 @@ final class DeliveredIncidents {
   /** Alertmanager knows when a fault began. Only a saved state knows that it paged later. */
   private FoundAlert withTimeOfPage(Alert listed) {
     FoundAlert found = listed.asFound();
+    return saved(listed)
+        .filter(own -> own.since().isAfter(listed.startsAt()))
+        .map(own ->
+            Alert.Name.of(listed.name().cluster(), own).equals(listed.name())
+                ? new FoundAlert(own, found.checks(), found.targets(), found.seenAt())
+                : listed.startedAt(own.since()).asFound())
+        .orElse(found);
+  }
+
+  /** Returns the saved form of an alert, which only a delivery may have reopened. */
+  private Optional<Incident.Alert> saved(Alert listed) {
+    Alert.Name name = listed.name();
     return restored.stream()
         .flatMap(incident -> incident.alerts().stream())
-        .filter(own -> Alert.Name.of(listed.name().cluster(), own).equals(listed.name()))
-        .findFirst()
-        .filter(own -> own.since().isAfter(found.alert().since()))
-        .map(own -> new FoundAlert(own, found.checks(), found.targets(), found.seenAt()))
-        .orElse(found);
+        .filter(own -> own.component().equals(name.component()))
+        .filter(own ->
+            own.severity() == name.severity()
+                && own.group().service().equals(name.group().service()))
+        .findFirst();
   }
 
   /** Returns the incidents that the tracker had before the first round. */

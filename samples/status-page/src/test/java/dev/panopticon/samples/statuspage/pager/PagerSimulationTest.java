@@ -85,6 +85,13 @@ class PagerSimulationTest {
           as another address follows a repaired one | fail probe login, later, prometheus down, repair probe login, settle, prometheus up, fail probe blog, wait, %swait
           as a symptom returns with a fault of its own | fail cache node1, fail cache node2, settle, repair-all, wait, wait, release flawed, wait, %swait
           as an acknowledgement is taken back | disk low, wait, wait, acknowledge db, wait, take-back, %swait
+          while a repaired symptom waits for a silenced cause | disk full, settle, acknowledge db, disk low, settle, %swait
+          after an acknowledged warning was exceeded | lose node3, wait, fail cache node1, wait, acknowledge cache, wait, repair cache node1, %swait
+          after an acknowledgement has run out | fail db node3, settle, acknowledge web, settle, page up, settle, release good, settle, lose node3, %swait
+          after a late page has ended an acknowledgement | fail probe blog, wait, prometheus down, settle, wait, wait, prometheus up, acknowledge probe, wait, wait, fail probe login, %swait
+          before an acknowledgement is taken back | lose node2, wait, wait, acknowledge host, %swait, take-back
+          as an outage that ended an acknowledgement improves | lose node3, settle, acknowledge web, lose node1, settle, return node1, %swait
+          as one of two lost nodes returns | lose node2, lose node1, later, return node1, %swait
           """)
   void restart_atARareMoment_changesNoNotification(String name, String story) {
     assertThat(received(List.of(story.formatted("restart, ").split(", ", -1))))
@@ -230,6 +237,10 @@ class PagerSimulationTest {
           an outage becomes a warning during a restart | lose node3, wait, wait, timeout host, lose node2, repair db node2, settle, return node3, wait, page down
           a fault of its own follows a muted dependency | maintain host, lose node1, wait, fail cache node2, wait, return node1
           a further node is lost long after an improvement | release flawed, lose node2, lose node3, settle, return node3, wait, wait, wait, wait, fail cache node2, settle, lose node1
+          an outage improves beside a warning of another incident | lose node2, settle, acknowledge db, maintain node2, settle, end-maintenance, disk full, settle, disk low
+          an outage ends while both programs restart | fail probe login, settle, alertmanager crash, page down, repair probe login, page up, settle, fail probe blog
+          the same, and Alertmanager remembers the page | fail proxy cart, settle, alertmanager stop, repair proxy cart, page down, page up, alertmanager up, settle, fail proxy search
+          a warning begins while returned nodes wait | lose node1, release bad, wait, lose node3, wait, return node1, wait, wait, return node3, wait, wait, wait, wait, lose node2, repair cache node2, settle
           """)
   void rareSequence_keepsTheRule(String name, String events) {
     List<Routing> routings =
@@ -264,6 +275,30 @@ class PagerSimulationTest {
     simulation.play(List.of("disk full", "settle", "disk low", "wait", "acknowledge db"));
 
     assertThat(simulation.notifications()).hasSize(2).noneMatch(Notification::isResolved);
+  }
+
+  /** A warning ends in the first round, and a page only after its time to pass. */
+  @ParameterizedTest
+  @CsvSource({"fail db node1, repair db node1", "fail probe blog, repair probe blog"})
+  void repairWhileThePageAndAlertmanagerAreStopped_resolvesTheAlert(String fault, String repair) {
+    Simulation simulation =
+        new Simulation(Rules.SITE, Routing.DOCUMENTED, UnaryOperator.identity());
+
+    simulation.play(
+        List.of(
+            fault,
+            "settle",
+            "page down",
+            "alertmanager stop",
+            repair,
+            "wait",
+            "alertmanager up",
+            "page up",
+            "settle"));
+
+    assertThat(simulation.notifications())
+        .map(Notification::isResolved)
+        .containsExactly(false, true);
   }
 
   @Test
