@@ -75,17 +75,21 @@ class ReleasedPageTest {
         "{\"node\":\"node2\",\"by\":\"ann\",\"comment\":\"x\",\"from\":\"%s\",\"to\":\"%s\"}"
             .formatted(Instant.now(), Instant.now().plusSeconds(600));
     List<String> items = new ArrayList<>();
+    addAndDelete(items, page, "/api/v1/acknowledgements", care);
+    addAndDelete(items, page, "/api/v1/maintenance", window);
+    // The end of either can page again, which would end an acknowledgement of an earlier round.
+    Instant settled = Instant.now().plusSeconds(1);
+    page.awaitJson("status", json -> Instant.parse(json.path("at").asString()).isAfter(settled));
     // An acknowledgement during the window would not cover node2, and would end with the window.
-    addDeleteAndAdd(items, page, "/api/v1/acknowledgements", care);
-    addDeleteAndAdd(items, page, "/api/v1/maintenance", window);
+    add(items, "POST /api/v1/acknowledgements", page.post("/api/v1/acknowledgements", care));
+    add(items, "POST /api/v1/maintenance", page.post("/api/v1/maintenance", window));
     return items;
   }
 
-  private static void addDeleteAndAdd(
-      List<String> items, RunningPage page, String path, String body) throws Exception {
+  private static void addAndDelete(List<String> items, RunningPage page, String path, String body)
+      throws Exception {
     add(items, "POST " + path, page.post(path, body));
     items.add("DELETE " + path + "/1 answers " + page.delete(path + "/1").code());
-    add(items, "POST " + path, page.post(path, body));
   }
 
   private static List<String> readAll(RunningPage page) throws Exception {
