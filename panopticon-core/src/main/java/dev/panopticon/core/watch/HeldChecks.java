@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -179,7 +180,9 @@ final class HeldChecks {
             && Signs.isBlackboxProbe(measured.check())
             && !aftermath.hasOutageOnTheWay(component, subject);
     Streaks.Counting byTime =
-        isDown(component) ? Streaks.Counting.WITHOUT_SILENCE : Streaks.Counting.BY_TIME;
+        !memory.streaks().isEmpty() && endsFlakyOutage(component)
+            ? Streaks.Counting.AFTER_OUTAGE
+            : Streaks.Counting.BY_TIME;
     return HoldTimeFilter.next(
         confirmed.contains(subject) && !isOld ? measured.rating() : inEffect,
         Gaps.resumed(memory, at),
@@ -189,11 +192,19 @@ final class HeldChecks {
         isByShare ? Streaks.Counting.BY_SHARE : byTime);
   }
 
-  private boolean isDown(Component component) {
+  /** Returns whether this snapshot ends the streak that has kept a component down. */
+  private boolean endsFlakyOutage(Component component) {
     return component.checks().stream()
         .filter(Signs::isLiveness)
-        .map(check -> before.subjects().get(Subject.check(component.id(), check.id())))
-        .anyMatch(tracked -> inEffect(tracked) == Rating.CRITICAL);
+        .map(check -> Subject.check(component.id(), check.id()))
+        .filter(subject -> inEffect(before.subjects().get(subject)) == Rating.CRITICAL)
+        .filter(subject -> hasStreaks(before.checks().get(subject)))
+        .flatMap(subject -> Stream.ofNullable(checks.get(subject)))
+        .anyMatch(now -> now.measured().isHealthy() && !hasStreaks(now));
+  }
+
+  private static boolean hasStreaks(@Nullable CheckMemory memory) {
+    return memory != null && !memory.streaks().isEmpty();
   }
 
   /** The origins of other queries or limits say nothing about the present ones. */

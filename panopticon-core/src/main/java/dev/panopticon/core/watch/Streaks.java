@@ -24,8 +24,8 @@ import java.util.stream.IntStream;
  * Lets a check that fails most of the time take effect, although it never fails for its whole
  * {@code for}. This applies to {@linkplain Signs#isOfAvailability checks of availability}. In other
  * checks, only silent voters count, because for a value such as the length of a queue, {@code for}
- * is meant to ignore peaks. They do not count while the component is down, or the check would
- * outlast that outage. {@link Waits} handles the checks with {@code recover-for}.
+ * is meant to ignore peaks. Their streak ends with an outage of the component. {@link Waits}
+ * handles the checks with {@code recover-for}.
  *
  * <p>A streak begins with a failure. Its <em>lead</em> is the time for which the check has failed
  * since then, minus the time for which it has not. It is at most twice {@code for}, so that a long
@@ -67,8 +67,8 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
     /** The share of the probes that fail. */
     BY_SHARE,
 
-    /** As {@link #BY_TIME}, but the component is down, which explains why the check is silent. */
-    WITHOUT_SILENCE
+    /** As {@link #BY_TIME}, but an outage ends that explains why the check was silent. */
+    AFTER_OUTAGE
   }
 
   /** Returns the streaks after a measurement. */
@@ -77,14 +77,14 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
     HoldTimes hold = raw.check().holdTimes();
     if (hold.worse().isZero()
         || !hold.better().isZero()
-        || (raw.rating().isHealthy() && before.streaks().isEmpty())) {
+        || (raw.rating().isHealthy()
+            && (before.streaks().isEmpty()
+                || (counting == Counting.AFTER_OUTAGE && !Signs.isOfAvailability(raw.check()))))) {
       return NONE;
     }
     boolean isByShare = counting == Counting.BY_SHARE;
     boolean counts =
-        raw.isAnswered()
-            && (Signs.isOfAvailability(raw.check())
-                || (counting != Counting.WITHOUT_SILENCE && failsOnlyBySilence(raw)));
+        raw.isAnswered() && (Signs.isOfAvailability(raw.check()) || failsOnlyBySilence(raw));
     Map<Rating, List<Instant>> times = new EnumMap<>(Rating.class);
     Set<String> failing = new TreeSet<>();
     for (Rating rating : ratings(raw.check())) {

@@ -28,7 +28,7 @@ class SilentChecksTest {
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({"it ends with the outage, ...., false", "it goes on after the outage, sss., true"})
-  void silenceInAFlakyOutage_doesNotAddUp(String name, String minute, boolean becomesCritical) {
+  void silenceInAFlakyOutage_doesNotOutlastIt(String name, String minute, boolean becomesCritical) {
     HoldTimes hold = Given.times(120, 0, 0, 0);
     Predicate<Round> isCritical = round -> round.status().rating() == Rating.CRITICAL;
     String outage = ".ddd".repeat(12) + ".".repeat(9);
