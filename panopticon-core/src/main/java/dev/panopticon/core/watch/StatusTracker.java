@@ -125,7 +125,7 @@ public final class StatusTracker {
   private static TrackerState withRevised(TrackerState now, Round outdated, Round revised) {
     List<Incident> acknowledged = new ArrayList<>(now.incidents());
     acknowledged.removeAll(outdated.state().incidents());
-    return now.withIncidents(Incidents.acknowledgedAs(acknowledged, revised.state().incidents()));
+    return now.withIncidents(Incidents.withAssigneesOf(acknowledged, revised.state().incidents()));
   }
 
   private Optional<Round> advance(Function<TrackerState, Optional<Round>> step) {

@@ -71,23 +71,12 @@ public final class Incidents {
         Optional.empty());
   }
 
-  /** Returns the incidents with the acknowledgements that they have in another list. */
-  public static List<Incident> acknowledgedAs(List<Incident> others, List<Incident> incidents) {
+  /** Returns the incidents with the assignees that they have in another list. */
+  public static List<Incident> withAssigneesOf(List<Incident> others, List<Incident> incidents) {
     Map<String, Incident> byId = new HashMap<>();
     others.forEach(one -> byId.put(one.id(), one));
     return incidents.stream()
-        .map(one ->
-            new Incident(
-                one.id(),
-                one.cause(),
-                one.since(),
-                one.pagedAt(),
-                one.summary(),
-                one.failures(),
-                one.alerts(),
-                one.ended(),
-                byId.getOrDefault(one.id(), one).assignee(),
-                byId.getOrDefault(one.id(), one).coverage()))
+        .map(one -> one.withAssignee(byId.getOrDefault(one.id(), one).assignee()))
         .toList();
   }
 

@@ -66,7 +66,12 @@ final class DeliveredIncidents {
   void update(Round round, Collection<AcknowledgedFaults> given) {
     review(given, round);
     List<Incident> tracked = round.earlierIncidents();
-    List<Incident> before = hasStarted ? Incidents.acknowledgedAs(tracked, incidents) : tracked;
+    List<Incident> before =
+        hasStarted
+            ? Incidents.withAssigneesOf(tracked, incidents)
+            : tracked.stream()
+                .map(one -> given.isEmpty() ? one : withoutCoverage(one, round.status().at()))
+                .toList();
     isJustRestored = !hasStarted;
     if (!hasStarted) {
       restored = tracked;
@@ -77,6 +82,26 @@ final class DeliveredIncidents {
         before.equals(tracked) && options().equals(PagingOptions.DEFAULT)
             ? round.state().incidents()
             : round.incidentsAfter(before, options());
+  }
+
+  /**
+   * A host that passes acknowledgements may also give them to its tracker. A restored copy of one
+   * that is in effect would never hear of its end.
+   */
+  private static Incident withoutCoverage(Incident saved, Instant now) {
+    return saved.assignee().isPresent()
+            || saved.coverage().filter(one -> now.isBefore(one.person().until())).isEmpty()
+        ? saved
+        : new Incident(
+            saved.id(),
+            saved.cause(),
+            saved.since(),
+            saved.pagedAt(),
+            saved.summary(),
+            saved.failures(),
+            saved.alerts(),
+            saved.ended(),
+            Optional.empty());
   }
 
   private void review(Collection<AcknowledgedFaults> given, Round round) {
