@@ -59,7 +59,7 @@ record Streaks(Map<Rating, List<Instant>> times, List<String> failing) {
 
   private static final int PAUSES_TO_RECOVER = 8;
 
-  /** What adds up to a streak. */
+  /** The way in which failures add up to a streak. */
   enum Counting {
     /** The time for which the check fails. */
     BY_TIME,
