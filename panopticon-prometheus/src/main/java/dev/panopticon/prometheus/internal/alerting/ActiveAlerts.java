@@ -1,13 +1,11 @@
 package dev.panopticon.prometheus.internal.alerting;
 
 import dev.panopticon.core.check.CheckStatus;
-import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.watch.AcknowledgedFaults;
 import dev.panopticon.core.watch.Round;
-import dev.panopticon.core.watch.Subject;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -38,12 +36,8 @@ public final class ActiveAlerts {
   private final DeliveredIncidents incidents;
   private final Map<Alert.Name, Alert> firing = new LinkedHashMap<>();
   private final Map<Alert.Name, Resolved> resolved = new LinkedHashMap<>();
-
-  /**
-   * The alerts of the saved state that were neither found in Alertmanager nor measured again. If it
-   * has lost them in a restart, their receivers must still hear of their end.
-   */
-  private final Map<Alert.Name, Alert> restored = new LinkedHashMap<>();
+  private final RestoredAlerts restored = new RestoredAlerts();
+  private final NewFindings findings = new NewFindings();
 
   /** The alerts that were silenced when they were last listed, and may have ended since. */
   private final Set<Alert.Name> silenced = new HashSet<>();
@@ -55,12 +49,6 @@ public final class ActiveAlerts {
 
   /** The checks that each firing alert has had. It can outlast them all, as under a silence. */
   private final Map<Alert.Name, Set<String>> reported = new HashMap<>();
-
-  /** The id and the reason of each cause that has one, such as an image that is missing. */
-  private final Set<List<String>> reasons = new HashSet<>();
-
-  /** The checks whose latest samples are as bad as the alert of their component. */
-  private final Set<Subject> failing = new HashSet<>();
 
   private long changes;
   private long acceptedChanges;
@@ -122,7 +110,7 @@ public final class ActiveAlerts {
     long before = changes;
     if (last == null) {
       firstRoundAt = now;
-      IncidentAlerts.before(round).forEach(alert -> restored.put(alert.name(), alert));
+      restored.addAllBefore(round);
       changes++;
     } else {
       betweenRounds = Duration.between(lastRoundAt, now);
@@ -142,9 +130,11 @@ public final class ActiveAlerts {
     });
     endedLate.retainAll(resolved.keySet());
     resolved.values().stream()
-        .filter(end -> isUnsent(end, now) || restored.containsKey(end.alert().name()))
+        .filter(end -> isUnsent(end, now) || restored.contains(end.alert().name()))
         .forEach(end -> endedLate.add(end.alert().name()));
-    restored.keySet().removeIf(name -> isSent && resolved.containsKey(name));
+    if (isSent) {
+      restored.removeAll(resolved.keySet());
+    }
     incidents.setLateEnds(endedLate);
     incidents.update(round, acknowledged);
     evaluate(round, now);
@@ -170,16 +160,13 @@ public final class ActiveAlerts {
         }
       }
     }
-    restored.keySet().removeAll(wanted.keySet());
+    restored.removeAll(wanted.keySet());
     // The restored alerts that have ended are resolved below, as if this run had sent them.
-    restored.values().stream()
+    restored.all().stream()
         .filter(alert -> !withheld.contains(alert.name()) && !resolved.containsKey(alert.name()))
         .forEach(alert -> firing.put(alert.name(), alert));
-    // Alertmanager waits before its first notification, which can still get the reason.
-    boolean hasNewReason = noteReasons(wanted.isEmpty() ? List.of() : round.status().causes());
-    // The text that Alertmanager has may still say that the check passes.
-    boolean hasNewFault = noteFailing(wanted.keySet(), round.status());
-    changes += wanted.keySet().equals(firing.keySet()) && !hasNewReason && !hasNewFault ? 0 : 1;
+    boolean hasNews = findings.note(wanted.keySet(), round.status());
+    changes += wanted.keySet().equals(firing.keySet()) && !hasNews ? 0 : 1;
     for (Alert alert : firing.values()) {
       if (!wanted.containsKey(alert.name())) {
         Alert ended =
@@ -199,30 +186,6 @@ public final class ActiveAlerts {
             .computeIfAbsent(name, first -> new HashSet<>())
             .addAll(alert.evidence().checks().keySet()));
     silenced.removeIf(name -> !firing.containsKey(name) && !resolved.containsKey(name));
-  }
-
-  /** Remembers the present reasons, and returns true if one of them is new. */
-  private boolean noteReasons(List<Cause> causes) {
-    Set<List<String>> present =
-        causes.stream()
-            .filter(cause -> !cause.reason().isEmpty())
-            .map(cause -> List.of(cause.id(), cause.reason()))
-            .collect(Collectors.toSet());
-    reasons.retainAll(present);
-    return reasons.addAll(present);
-  }
-
-  /** Remembers the failing checks of some alerts, and returns true if one of them is new. */
-  private boolean noteFailing(Set<Alert.Name> names, ClusterStatus status) {
-    Set<Subject> present = new HashSet<>();
-    for (Alert.Name name : names) {
-      status.component(name.component()).stream()
-          .flatMap(component -> component.checks().stream())
-          .filter(check -> !name.severity().isWorseThan(check.freshFault()))
-          .forEach(check -> present.add(Subject.check(name.component(), check.check().id())));
-    }
-    failing.retainAll(present);
-    return failing.addAll(present);
   }
 
   /** Returns whether the component of an alert, or its cause, is measured as failing. */
@@ -336,7 +299,7 @@ public final class ActiveAlerts {
     Set<Alert.Name> unsent = new HashSet<>(firing.keySet());
     unsent.removeAll(listed);
     adopted.forEach(alert -> firing.put(alert.name(), alert));
-    restored.keySet().removeAll(firing.keySet());
+    restored.removeAll(firing.keySet());
     changes++;
     evaluate(round, machineTime.truncatedTo(ChronoUnit.MILLIS));
     resolved.keySet().removeAll(unsent);
@@ -348,7 +311,7 @@ public final class ActiveAlerts {
 
   /** Returns whether the saved state has an alert about which nothing is known yet. */
   synchronized boolean hasRestored() {
-    return !restored.isEmpty();
+    return !restored.all().isEmpty();
   }
 
   /**
@@ -356,12 +319,7 @@ public final class ActiveAlerts {
    * replica has resolved or replaced that.
    */
   synchronized void markStarted(Instant startedAt) {
-    for (Alert alert : List.copyOf(restored.values())) {
-      if (!alert.startsAt().isBefore(startedAt)) {
-        restored.remove(alert.name());
-        resolved.remove(alert.name());
-      }
-    }
+    restored.removeSince(startedAt).forEach(resolved::remove);
   }
 
   /** Records that an Alertmanager may have the alerts, so that none may be dropped silently. */

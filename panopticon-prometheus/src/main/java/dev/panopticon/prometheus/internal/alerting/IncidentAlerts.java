@@ -1,6 +1,5 @@
 package dev.panopticon.prometheus.internal.alerting;
 
-import dev.panopticon.core.incident.AlertMessage;
 import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.internal.message.AlertTexts;
@@ -36,15 +35,6 @@ final class IncidentAlerts {
     this.before = before;
     this.newIds = before.isEmpty() ? Map.of() : round.renamedComponents();
     this.now = now;
-  }
-
-  /** Returns the alerts that the tracker had before a round, without any texts. */
-  static Stream<Alert> before(Round round) {
-    String cluster = round.status().cluster().id();
-    AlertMessage none = new AlertMessage("", "", "", "", "");
-    return round.earlierIncidents().stream()
-        .flatMap(incident -> incident.alerts().stream())
-        .map(alert -> new Alert(Alert.Name.of(cluster, alert), alert.since(), none));
   }
 
   /** Returns the alerts of an incident. The first one has the summary for their group. */

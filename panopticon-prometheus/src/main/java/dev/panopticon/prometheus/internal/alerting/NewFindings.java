@@ -1,0 +1,49 @@
+package dev.panopticon.prometheus.internal.alerting;
+
+import dev.panopticon.core.cluster.Cause;
+import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.watch.Subject;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Notices when the text of a firing alert must be sent before it is due. Not thread-safe. */
+final class NewFindings {
+  /** The id and the reason of each cause that has one, such as an image that is missing. */
+  private final Set<List<String>> reasons = new HashSet<>();
+
+  /** The checks whose latest samples are as bad as the alert of their component. */
+  private final Set<Subject> failing = new HashSet<>();
+
+  /** Remembers what a status says about the firing alerts, and returns true if any of it is new. */
+  boolean note(Set<Alert.Name> firing, ClusterStatus status) {
+    // Alertmanager waits before its first notification, which can still get the reason.
+    boolean hasNewReason = noteReasons(firing.isEmpty() ? List.of() : status.causes());
+    // The text that Alertmanager has may still say that the check passes.
+    boolean hasNewFault = noteFailing(firing, status);
+    return hasNewReason || hasNewFault;
+  }
+
+  private boolean noteReasons(List<Cause> causes) {
+    Set<List<String>> present =
+        causes.stream()
+            .filter(cause -> !cause.reason().isEmpty())
+            .map(cause -> List.of(cause.id(), cause.reason()))
+            .collect(Collectors.toSet());
+    reasons.retainAll(present);
+    return reasons.addAll(present);
+  }
+
+  private boolean noteFailing(Set<Alert.Name> names, ClusterStatus status) {
+    Set<Subject> present = new HashSet<>();
+    for (Alert.Name name : names) {
+      status.component(name.component()).stream()
+          .flatMap(component -> component.checks().stream())
+          .filter(check -> !name.severity().isWorseThan(check.freshFault()))
+          .forEach(check -> present.add(Subject.check(name.component(), check.check().id())));
+    }
+    failing.retainAll(present);
+    return failing.addAll(present);
+  }
+}
