@@ -101,6 +101,25 @@ public record FoundAlert(
     return all.stream().map(TrackedIncident::toIncident).toList();
   }
 
+  /**
+   * Returns saved incidents with the repair that this alert shows by naming no check. They lack it
+   * if the last rounds before a restart could not be saved.
+   */
+  public List<Incident> addRepairTo(List<Incident> saved, Instant at) {
+    List<TrackedIncident> all = saved.stream().map(one -> new TrackedIncident(one, at)).toList();
+    all.stream()
+        .filter(one -> checks.isEmpty() && alert.equals(one.alerts.get(alert.component())))
+        .flatMap(one -> one.announced(alert.component()).stream())
+        .filter(one -> one.isFailing() && !one.place.check().isEmpty())
+        .filter(one -> !NodeOwners.isOfOwner(one.place))
+        .filter(one -> one.changedAt.toEpochMilli() <= seenAt.toEpochMilli() && seenAt.isBefore(at))
+        .forEach(one -> {
+          one.passed = Duration.between(seenAt, at);
+          one.changedAt = at;
+        });
+    return all.stream().map(TrackedIncident::toIncident).toList();
+  }
+
   private boolean hasJustEnded(TrackedIncident home) {
     return home.ended.stream().anyMatch(one -> one.component().equals(alert.component()));
   }

@@ -80,6 +80,21 @@ public final class Incidents {
         .toList();
   }
 
+  /** Returns a copy of an incident with another record of what a person has acknowledged. */
+  public static Incident withCoverage(Incident old, Optional<Incident.Coverage> coverage) {
+    return new Incident(
+        old.id(),
+        old.cause(),
+        old.since(),
+        old.pagedAt(),
+        old.summary(),
+        old.failures(),
+        old.alerts(),
+        old.ended(),
+        old.assignee(),
+        coverage);
+  }
+
   /** Returns whether a failure keeps returning. */
   public static boolean isFlapping(Failure failure) {
     return failure.lasts() && Recurrence.comesAndGoes(failure.course().returns());

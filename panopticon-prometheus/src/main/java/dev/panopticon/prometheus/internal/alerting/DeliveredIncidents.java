@@ -49,9 +49,9 @@ final class DeliveredIncidents {
   private Set<String> unclosed = Set.of();
   private boolean hasStarted;
 
-  private List<Incident> restored = List.of();
+  private SavedIncidents saved = new SavedIncidents(List.of());
 
-  /** Whether nothing but the first round has been applied to the restored incidents. */
+  /** Whether nothing but the first round has been applied to the saved incidents. */
   private boolean isJustRestored;
 
   DeliveredIncidents(AlertSettings settings) {
@@ -74,7 +74,7 @@ final class DeliveredIncidents {
                 .toList();
     isJustRestored = !hasStarted;
     if (!hasStarted) {
-      restored = tracked;
+      saved = new SavedIncidents(tracked);
       hasStarted = true;
     }
     beforeRound = before;
@@ -88,20 +88,11 @@ final class DeliveredIncidents {
    * A host that passes acknowledgements may also give them to its tracker. A restored copy of one
    * that is in effect would never hear of its end.
    */
-  private static Incident withoutCoverage(Incident saved, Instant now) {
-    return saved.assignee().isPresent()
-            || saved.coverage().filter(one -> now.isBefore(one.person().until())).isEmpty()
-        ? saved
-        : new Incident(
-            saved.id(),
-            saved.cause(),
-            saved.since(),
-            saved.pagedAt(),
-            saved.summary(),
-            saved.failures(),
-            saved.alerts(),
-            saved.ended(),
-            Optional.empty());
+  private static Incident withoutCoverage(Incident tracked, Instant now) {
+    return tracked.assignee().isPresent()
+            || tracked.coverage().filter(one -> now.isBefore(one.person().until())).isEmpty()
+        ? tracked
+        : Incidents.withCoverage(tracked, Optional.empty());
   }
 
   private void review(Collection<AcknowledgedFaults> given, Round round) {
@@ -203,8 +194,8 @@ final class DeliveredIncidents {
       resume(found, isUnlisted, round);
     }
     for (Alert alert : found) {
-      if (!wasOnlyWaiting(alert)) {
-        incidents = withTimeOfPage(alert).addTo(incidents, isUnlisted, round.status().at());
+      if (!saved.wasOnlyWaiting(alert)) {
+        incidents = saved.withTimeOfPage(alert).addTo(incidents, isUnlisted, round.status().at());
       }
     }
     incidents = round.incidentsAfter(incidents, options());
@@ -216,9 +207,15 @@ final class DeliveredIncidents {
    */
   private void resume(List<Alert> found, Predicate<Incident.Alert> isUnlisted, Round round) {
     isJustRestored = false;
+    Instant at = round.status().at();
     for (Alert alert : found) {
-      if (saved(alert).isPresent() && !alert.evidence().checks().isEmpty()) {
-        beforeRound = withTimeOfPage(alert).addTo(beforeRound, isUnlisted, round.status().at());
+      Optional<Incident.Alert> own = saved.formOf(alert);
+      if (own.isPresent() && alert.evidence().checks().isEmpty()) {
+        FoundAlert waiting = new FoundAlert(own.get(), Map.of(), Map.of(), alert.seenAt());
+        saved = new SavedIncidents(waiting.addRepairTo(saved.all(), at));
+        beforeRound = waiting.addRepairTo(beforeRound, at);
+      } else if (own.isPresent()) {
+        beforeRound = saved.withTimeOfPage(alert).addTo(beforeRound, isUnlisted, at);
       }
     }
     incidents = round.incidentsAfter(beforeRound, options());
@@ -244,54 +241,9 @@ final class DeliveredIncidents {
         : one;
   }
 
-  /**
-   * Returns whether the saved state has this alert, all its failures had recovered, and no replica
-   * has measured one since. The incidents then know more than Alertmanager does, and the alert must
-   * not be taken for that of a new failure.
-   */
-  private boolean wasOnlyWaiting(Alert listed) {
-    Alert.Name name = listed.name();
-    List<Failure> saved =
-        restored.stream()
-            .filter(incident ->
-                incident.alerts().stream()
-                    .anyMatch(own -> Alert.Name.of(name.cluster(), own).equals(name)))
-            .flatMap(incident -> incident.failures().stream())
-            .filter(one -> one.lasts() && one.notice() == Failure.Notice.ANNOUNCED)
-            .filter(one -> one.place().component().equals(name.component()))
-            .filter(one -> one.severity() == name.severity())
-            .toList();
-    return saved.stream().allMatch(Incidents::hasPaused)
-        && saved.stream().anyMatch(one -> listed.seenAt().isBefore(one.course().changedAt()));
-  }
-
-  /** Alertmanager knows when a fault began. Only a saved state knows that it paged later. */
-  private FoundAlert withTimeOfPage(Alert listed) {
-    FoundAlert found = listed.asFound();
-    return saved(listed)
-        .filter(own -> own.since().isAfter(listed.startsAt()))
-        .map(own ->
-            Alert.Name.of(listed.name().cluster(), own).equals(listed.name())
-                ? new FoundAlert(own, found.checks(), found.targets(), found.seenAt())
-                : listed.startedAt(own.since()).asFound())
-        .orElse(found);
-  }
-
-  /** Returns the saved form of an alert, which only a delivery may have reopened. */
-  private Optional<Incident.Alert> saved(Alert listed) {
-    Alert.Name name = listed.name();
-    return restored.stream()
-        .flatMap(incident -> incident.alerts().stream())
-        .filter(own -> own.component().equals(name.component()))
-        .filter(own ->
-            own.severity() == name.severity()
-                && own.group().service().equals(name.group().service()))
-        .findFirst();
-  }
-
   /** Returns the incidents that the tracker had before the first round. */
   List<Incident> restored() {
-    return restored;
+    return saved.all();
   }
 
   private PagingOptions options() {

@@ -36,7 +36,8 @@ record TrackedAcknowledgements(AcknowledgementRepository stored) {
         state.maintenance(),
         state.faults(),
         state.incidents().stream()
-            .map(one -> with(one, newest(one, all, state.at().orElse(Instant.EPOCH))))
+            .map(one ->
+                Incidents.withCoverage(one, newest(one, all, state.at().orElse(Instant.EPOCH))))
             .toList(),
         state.undelivered());
   }
@@ -75,19 +76,5 @@ record TrackedAcknowledgements(AcknowledgementRepository stored) {
   private static Coverage ended(Coverage old) {
     Instant since = old.person().since();
     return new Coverage(new Assignee(old.person().name(), since, since), old.faults());
-  }
-
-  private static Incident with(Incident old, Optional<Coverage> coverage) {
-    return new Incident(
-        old.id(),
-        old.cause(),
-        old.since(),
-        old.pagedAt(),
-        old.summary(),
-        old.failures(),
-        old.alerts(),
-        old.ended(),
-        old.assignee(),
-        coverage);
   }
 }

@@ -1,0 +1,59 @@
+package dev.panopticon.prometheus.internal.alerting;
+
+import dev.panopticon.core.incident.Failure;
+import dev.panopticon.core.incident.Incident;
+import dev.panopticon.core.internal.incident.FoundAlert;
+import dev.panopticon.core.internal.incident.Incidents;
+import java.util.List;
+import java.util.Optional;
+
+/** Compares the alerts in Alertmanager with the incidents that an earlier run has saved. */
+record SavedIncidents(List<Incident> all) {
+
+  /**
+   * Returns whether the saved state has this alert, all its failures had recovered, and no replica
+   * has measured one since. The incidents then know more than Alertmanager does, and the alert must
+   * not be taken for that of a new failure.
+   */
+  boolean wasOnlyWaiting(Alert listed) {
+    Alert.Name name = listed.name();
+    List<Failure> saved =
+        all.stream()
+            .filter(incident -> incident.alerts().stream().anyMatch(own -> isSame(own, name)))
+            .flatMap(incident -> incident.failures().stream())
+            .filter(one -> one.lasts() && one.notice() == Failure.Notice.ANNOUNCED)
+            .filter(one -> one.place().component().equals(name.component()))
+            .filter(one -> one.severity() == name.severity())
+            .toList();
+    return saved.stream().allMatch(Incidents::hasPaused)
+        && saved.stream().anyMatch(one -> listed.seenAt().isBefore(one.course().changedAt()));
+  }
+
+  /** Alertmanager knows when a fault began. Only a saved state knows that it paged later. */
+  FoundAlert withTimeOfPage(Alert listed) {
+    FoundAlert found = listed.asFound();
+    return formOf(listed)
+        .filter(own -> own.since().isAfter(listed.startsAt()))
+        .map(own ->
+            isSame(own, listed.name())
+                ? new FoundAlert(own, found.checks(), found.targets(), found.seenAt())
+                : listed.startedAt(own.since()).asFound())
+        .orElse(found);
+  }
+
+  /** Returns the saved form of an alert, which only a delivery may have reopened. */
+  Optional<Incident.Alert> formOf(Alert listed) {
+    Alert.Name name = listed.name();
+    return all.stream()
+        .flatMap(incident -> incident.alerts().stream())
+        .filter(own -> own.component().equals(name.component()))
+        .filter(own ->
+            own.severity() == name.severity()
+                && own.group().service().equals(name.group().service()))
+        .findFirst();
+  }
+
+  private static boolean isSame(Incident.Alert saved, Alert.Name listed) {
+    return Alert.Name.of(listed.cluster(), saved).equals(listed);
+  }
+}
