@@ -44,11 +44,12 @@ record AlertEnds(Observation round, TrackedIncident incident) {
     List<TrackedFailure> own =
         incident.announced(alert.component()).stream().filter(TrackedFailure::lasts).toList();
     // Alertmanager would not report the end of a silenced alert. A milder alert would notify,
-    // which is needless for failures that are about to end.
+    // which is needless for failures that are about to end, unless it would be silenced.
     if (round.isSilenced(alert)
         || waitsForSilenced(alert)
         || (own.stream().noneMatch(TrackedFailure::isFailing)
-            && own.stream().anyMatch(one -> isFading(one, round)))) {
+            && own.stream().anyMatch(one -> isFading(one, round))
+            && !round.isSilenced(alert.component(), Rating.WARNING))) {
       return alert.severity();
     }
     return Stream.concat(

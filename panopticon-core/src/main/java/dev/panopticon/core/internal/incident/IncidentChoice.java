@@ -32,7 +32,8 @@ record IncidentChoice(Observation round, Blame blame, List<TrackedIncident> inci
         && outage.isCritical()
         && outage.isAnnounced()
         && outage.lasts()
-        && outage.place.equals(failure.place);
+        && outage.isAt(failure.place)
+        && (outage.place.nodes().isEmpty() || outage.place.nodes().equals(failure.place.nodes()));
   }
 
   private Optional<TrackedIncident> byCause(TrackedFailure failure) {

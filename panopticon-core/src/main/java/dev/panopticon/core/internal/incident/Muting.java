@@ -2,6 +2,7 @@ package dev.panopticon.core.internal.incident;
 
 import dev.panopticon.core.incident.Failure.State;
 import dev.panopticon.core.incident.Incident.Alert;
+import dev.panopticon.core.incident.Incident.Grouping;
 import dev.panopticon.core.incident.Incident.Reason;
 import dev.panopticon.core.internal.incident.PagingOptions.Acknowledged;
 import java.time.Instant;
@@ -68,13 +69,23 @@ record Muting(
 
   /** A milder failure must not repeat the page for an outage that seems to be over. */
   private boolean isAboutToImprove(Alert alert) {
+    boolean mayBeLowered = !hasAudibleOutage(alert.group());
     List<TrackedFailure> worst =
         incident.announced(alert.component()).stream()
             .filter(one -> one.severity == alert.severity())
-            .filter(one -> one.lasts() || round.isWithin(Times.LINGER, one.changedAt))
+            .filter(
+                one -> one.lasts() || (mayBeLowered && round.isWithin(Times.LINGER, one.changedAt)))
             .toList();
     return !worst.isEmpty()
         && worst.stream().allMatch(one -> !one.lasts() || one.state == State.PASSING);
+  }
+
+  /** No alert of such a group is lowered, and its page is still open at the pager. */
+  private boolean hasAudibleOutage(Grouping group) {
+    return incident.alerts.values().stream()
+        .filter(one -> one.group().service().equals(group.service()) && !round.isSilenced(one))
+        .flatMap(one -> incident.announced(one.component()).stream())
+        .anyMatch(one -> one.isCritical() && one.isFailing());
   }
 
   private boolean isSeen(Alert alert, Instant acknowledgedAt) {

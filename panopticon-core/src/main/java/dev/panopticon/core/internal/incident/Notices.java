@@ -201,14 +201,20 @@ record Notices(
     boolean hasCausePagedSince =
         Objects.requireNonNull(incident.alerts.get(cause)).since().isAfter(shownAt);
     // A fault with an unknown start may be old, unless it has ended its component's
-    // acknowledgement.
-    return (own.isPresent() || fault.filter(Fault::isFirstSeen).isEmpty())
-        && acknowledgements
-            .since(incident, cause)
-            .or(() -> own.filter(any -> !hasCausePagedSince).map(Acknowledged::at))
-            .filter(at -> shownAt.toEpochMilli() > at.toEpochMilli())
-            .filter(at -> !Recurrence.isExpected(failure.toFailure(), at, round.at))
-            .isPresent();
+    // acknowledgement, or the tracker was already running when the person acknowledged.
+    boolean mayBeOld = own.isEmpty() && fault.filter(Fault::isFirstSeen).isPresent();
+    return acknowledgements
+        .since(incident, cause)
+        .or(() -> own.filter(any -> !hasCausePagedSince).map(Acknowledged::at))
+        .filter(at -> shownAt.toEpochMilli() > at.toEpochMilli())
+        .filter(at -> !mayBeOld || wasSeenBy(cause, at))
+        .filter(at -> !Recurrence.isExpected(failure.toFailure(), at, round.at))
+        .isPresent();
+  }
+
+  private boolean wasSeenBy(String component, Instant at) {
+    return round.status.faults().stream()
+        .anyMatch(one -> one.component().equals(component) && !one.since().isAfter(at));
   }
 
   /** A team hears of an outage of its service or address, whoever has caused it. */

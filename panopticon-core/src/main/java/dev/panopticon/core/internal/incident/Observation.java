@@ -378,8 +378,12 @@ final class Observation {
 
   /** Returns whether the silence of an acknowledgement covers an alert. */
   boolean isSilenced(Incident.Alert alert) {
-    PagingOptions.Acknowledged given = options.acknowledged().get(alert.component());
-    return given != null && !alert.severity().isWorseThan(given.covers());
+    return isSilenced(alert.component(), alert.severity());
+  }
+
+  boolean isSilenced(String component, Rating severity) {
+    PagingOptions.Acknowledged given = options.acknowledged().get(component);
+    return given != null && !severity.isWorseThan(given.covers());
   }
 
   /** Returns the status without hold times. */

@@ -241,6 +241,11 @@ class PagerSimulationTest {
           an outage ends while both programs restart | fail probe login, settle, alertmanager crash, page down, repair probe login, page up, settle, fail probe blog
           the same, and Alertmanager remembers the page | fail proxy cart, settle, alertmanager stop, repair proxy cart, page down, page up, alertmanager up, settle, fail proxy search
           a warning begins while returned nodes wait | lose node1, release bad, wait, lose node3, wait, return node1, wait, wait, return node3, wait, wait, wait, wait, lose node2, repair cache node2, settle
+          a symptom keeps the page of an improved cause open | disk full, settle, acknowledge db, release flawed, disk low, fail db node3
+          an outage improves while its nodes are still lost | lose node1, wait, disk low, lose node3, settle, repair db node3
+          a rule is added under an acknowledged cause | lose node1, rules cut-off, settle, acknowledge host, rules whole
+          a repair is not saved before a restart    | release flawed, fail proxy cart, settle, repair proxy cart, writes fail, settle, maintain probe, settle, page down, wait, disk low, settle
+          a warning is acknowledged as its rule goes | disk full, wait, acknowledge db, disk low, settle, rules cut-off, acknowledge db, wait, rules whole
           """)
   void rareSequence_keepsTheRule(String name, String events) {
     List<Routing> routings =
