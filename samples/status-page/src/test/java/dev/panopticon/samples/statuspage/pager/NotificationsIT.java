@@ -22,6 +22,8 @@ import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** An incident, from the library through a real Alertmanager to its receivers. */
 class NotificationsIT {
@@ -89,6 +91,31 @@ class NotificationsIT {
     }
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void outageThatEndsDuringAReboot_isResolved_andTheNextOneNotifies(Generation generation)
+      throws Exception {
+    Shop full = Shop.HEALTHY.withDisk("full");
+    String page = "pager FIRING: db critical";
+    try (RealAlertmanager server =
+        new RealAlertmanager(generation, Routing.DOCUMENTED, GROUP_INTERVAL, folder)) {
+      Alertmanager settings = Alertmanager.at(server.uri()).withResendEvery(Duration.ofSeconds(1));
+      try (AlertDelivery alerts = settings.start()) {
+        pollUntil(server, Stage.of("the disk is full", full), alerts, List.of(page));
+        server.awaitGroupInterval();
+      }
+
+      server.restart(/* isCrash= */ false);
+
+      try (AlertDelivery alerts = settings.start()) {
+        String end = "pager RESOLVED: db critical (resolved)";
+        pollUntil(server, Stage.of("it was emptied", Shop.HEALTHY), alerts, List.of(page, end));
+        server.awaitGroupInterval();
+        pollUntil(server, Stage.of("it is full again", full), alerts, List.of(page, end, page));
+      }
+    }
+  }
+
   @Test
   void symptomOfAGuess_isInOneNotificationWithItsCause_unlessItHasAnotherRoute() throws Exception {
     assertThat(notificationsOfAGuess(Map.of()))
@@ -133,17 +160,20 @@ class NotificationsIT {
     try (AlertDelivery alerts = settings.withResendEvery(Duration.ofSeconds(1)).start()) {
       poll(Stage.of("all is well", Shop.HEALTHY), alerts);
       for (int i = 0; i < INCIDENT.size(); i++) {
-        Stage stage = INCIDENT.get(i);
-        List<String> soFar = expected.subList(0, i + 1);
-        Polling.await()
-            .untilAsserted(() -> {
-              poll(stage, alerts);
-              assertThat(lines(server.received())).as(stage.name()).isEqualTo(soFar);
-            });
+        pollUntil(server, INCIDENT.get(i), alerts, expected.subList(0, i + 1));
       }
       server.awaitGroupInterval();
       assertThat(lines(server.received())).isEqualTo(expected);
     }
+  }
+
+  private void pollUntil(
+      RealAlertmanager server, Stage stage, AlertDelivery alerts, List<String> expected) {
+    Polling.await()
+        .untilAsserted(() -> {
+          poll(stage, alerts);
+          assertThat(lines(server.received())).as(stage.name()).isEqualTo(expected);
+        });
   }
 
   private void poll(Stage stage, AlertDelivery alerts) {
