@@ -12,7 +12,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -46,8 +48,8 @@ final class AlertReceiver {
       return sent.stream()
           .filter(alert ->
               Instant.parse(alert.get("endsAt").toString()).isAfter(Instant.now().plusSeconds(60)))
-          .map(alert -> new TreeMap<>((Map<?, ?>) alert.get("labels")))
-          .filter(labels -> !mayHaveEnded(labels.get("component").toString(), rounds))
+          .map(AlertReceiver::labels)
+          .filter(labels -> !mayHaveEnded(labels.get("component"), rounds))
           .map(labels -> describe(labels, rounds))
           .sorted()
           .toList()
@@ -55,6 +57,13 @@ final class AlertReceiver {
     } finally {
       server.stop(0);
     }
+  }
+
+  private static Map<String, String> labels(Map<String, Object> alert) {
+    Map<String, String> labels = new TreeMap<>();
+    ((Map<?, ?>) alert.get("labels"))
+        .forEach((name, value) -> labels.put(name.toString(), value.toString()));
+    return labels;
   }
 
   /** How long an alert outlasts its fault, or a warning its blame, is no promise. */
@@ -72,9 +81,13 @@ final class AlertReceiver {
   }
 
   /** An alert keeps its group when its own blame moves, where the release moved it to another. */
-  private static String describe(Map<?, ?> labels, List<Round> rounds) {
+  private static String describe(Map<String, String> labels, List<Round> rounds) {
     labels.remove("alert_storm"); // it is new, so no released route or silence matches it
-    if (hasBlameMoved(labels.get("component").toString(), rounds)) {
+    // The rounds of the two builds begin at different times.
+    Instant start = rounds.getFirst().status().at().truncatedTo(ChronoUnit.MILLIS);
+    labels.computeIfPresent(
+        "reopened", (name, time) -> Duration.between(start, Instant.parse(time)).toString());
+    if (hasBlameMoved(labels.get("component"), rounds)) {
       List.of("service", "namespace", "cause").forEach(labels::remove);
     }
     return labels.toString();

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -31,7 +32,20 @@ class LastReleaseIT {
   private static final String LAST_RELEASE = "5b362167";
 
   /** Empty this list when {@link #LAST_RELEASE} changes. */
-  private static final List<Intended> INTENDED = List.of();
+  private static final List<Intended> INTENDED =
+      List.of(
+          new Intended(
+              "team-of-its-own",
+              ".*cause=.*, severity=critical, team=\\w+",
+              Change.NEW_ALERT,
+              "the team of a service did not hear of an outage that another team had caused"));
+
+  /**
+   * The seeds of files that every run includes, because few others have the same result. The first
+   * has the intended alert, and the second an alert that is reopened.
+   */
+  private static final List<Long> RARE_SEEDS =
+      List.of((41873905L << 32) + 30, (41873905L << 32) + 1036);
 
   /** The letters of the ratings, from the best to the worst. */
   private static final String ORDER = ".wuc";
@@ -39,14 +53,16 @@ class LastReleaseIT {
   private enum Change {
     BETTER,
     WORSE,
-    NEWLY_RATED
+    NEWLY_RATED,
+    NEW_ALERT
   }
 
   /**
    * A wrong result of the release that has been corrected.
    *
    * @param trait what an input must have to be affected, or its name if it has no traits
-   * @param subjects a regular expression for the checks and components whose ratings change
+   * @param subjects a regular expression for the checks and components whose ratings change, or for
+   *     the labels of a new alert
    */
   private record Intended(String trait, String subjects, Change change, String wrongResult) {}
 
@@ -61,6 +77,17 @@ class LastReleaseIT {
               .map(round -> ORDER.indexOf(is.charAt(round)) - ORDER.indexOf(was.charAt(round)))
               .allMatch(
                   step -> step == 0 || changes.contains(step > 0 ? Change.WORSE : Change.BETTER));
+    }
+
+    /** Returns whether all alerts are kept, and the labels of each further one match a pattern. */
+    boolean onlyAdds(String labels) {
+      List<String> rest = new ArrayList<>(alerts(is));
+      return alerts(was).stream().allMatch(rest::remove)
+          && rest.stream().allMatch(one -> one.matches(labels));
+    }
+
+    private static List<String> alerts(String list) {
+      return Pattern.compile("\\{(.*?)}").matcher(list).results().map(one -> one.group(1)).toList();
     }
   }
 
@@ -99,10 +126,7 @@ class LastReleaseIT {
         .isEmpty();
     assertThat(intended)
         .as("each intended difference occurs, so the inputs can show it")
-        .allMatch(one ->
-            differences.stream()
-                .anyMatch(found ->
-                    found.kind().equals("rating") && isAllowed(found, List.of(one), differences)));
+        .allMatch(one -> differences.stream().anyMatch(found -> isIntended(found, List.of(one))));
   }
 
   private Path writeInputs() throws Exception {
@@ -110,6 +134,9 @@ class LastReleaseIT {
     long seed = Long.getLong("seed", 1) << 32;
     for (int i = 0; i < (TestSize.isQuick() ? 40 : 300); i++) {
       traits.put("team-" + i, TeamFiles.write(seed + i, inputs.resolve("team-" + i)));
+    }
+    for (long rare : RARE_SEEDS) {
+      traits.put("team-" + rare, TeamFiles.write(rare, inputs.resolve("team-" + rare)));
     }
     for (int i = 0; i < (TestSize.isQuick() ? 4 : 30); i++) {
       EditedTemplates.write(seed + i, inputs.resolve("workloads-" + i));
@@ -188,15 +215,29 @@ class LastReleaseIT {
             .toList();
     return switch (difference.kind()) {
       case "causes" -> true;
-      case "alerts" -> otherKinds.contains("causes") || otherKinds.contains("rating");
+      case "alerts" ->
+          otherKinds.contains("causes")
+              || otherKinds.contains("rating")
+              || isIntended(difference, intended);
       case "exit" -> difference.subject().equals("status") && otherKinds.contains("rating");
-      default ->
+      default -> isIntended(difference, intended);
+    };
+  }
+
+  private boolean isIntended(Difference difference, List<Intended> intended) {
+    Stream<Intended> ofInput =
+        intended.stream().filter(one -> traitsOf(difference).contains(one.trait()));
+    return switch (difference.kind()) {
+      case "alerts" ->
+          ofInput.anyMatch(
+              one -> one.change() == Change.NEW_ALERT && difference.onlyAdds(one.subjects()));
+      case "rating" ->
           difference.hasOnly(
-              intended.stream()
-                  .filter(one -> traitsOf(difference).contains(one.trait()))
+              ofInput
                   .filter(one -> difference.subject().matches(one.subjects()))
                   .map(Intended::change)
                   .toList());
+      default -> false;
     };
   }
 

@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 final class TeamFiles {
   private static final int ROUNDS = 40;
   private static final List<String> IDS = List.of("web", "orders", "db", "backup");
+  private static final String OWN_TEAM = "labels: { team: red }";
 
   private final SplittableRandom random;
   private final Path folder;
@@ -108,7 +109,10 @@ final class TeamFiles {
             "stack: main",
             "stack: all",
             "stack: other"));
-    keys.add(oneOf("", "", "", "", "at-most: warning", "labels: { team: red }"));
+    keys.add(oneOf("", "", "", "", "at-most: warning", OWN_TEAM));
+    if (keys.contains(OWN_TEAM)) {
+      traits.add("team-of-its-own");
+    }
     keys.add(
         oneOf(
             "",
