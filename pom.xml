@@ -79,7 +79,8 @@
 
     <!-- The JVMs of tests are short-lived, and the optimizing compiler would cost more than it saves. -->
     <!-- Huge pages save processor time on Linux. Other systems do not know the option. -->
-    <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=240m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</tests.jvm>
+    <!-- Without nodelay, each answer of a mock server on a reused connection waits 40 ms. -->
+    <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=240m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Dsun.net.httpserver.nodelay=true</tests.jvm>
 
     <!-- JVMs for the *Test classes of a module. Each takes seconds to warm up. -->
     <tests.forks>1</tests.forks>
