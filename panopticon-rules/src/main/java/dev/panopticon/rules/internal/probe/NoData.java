@@ -4,7 +4,6 @@ import dev.panopticon.core.check.Check;
 import dev.panopticon.core.check.Question.Input;
 import dev.panopticon.core.internal.promql.Matcher;
 import dev.panopticon.core.internal.promql.ParsedQuery;
-import dev.panopticon.core.internal.promql.PromqlException;
 import dev.panopticon.core.internal.promql.PromqlExpression;
 import dev.panopticon.core.internal.promql.PromqlExpression.Binary;
 import dev.panopticon.core.internal.promql.PromqlExpression.Call;
@@ -23,10 +22,10 @@ import dev.panopticon.rules.internal.promql.Answers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -86,8 +85,6 @@ public final class NoData {
 
   /** The probes for which the source has had no series for a day. */
   private final Set<String> unseen = new HashSet<>();
-
-  private final Map<Input, List<Part>> parsed = new HashMap<>();
 
   /**
    * Starts from the answers to the queries of the checks.
@@ -176,20 +173,21 @@ public final class NoData {
         .toList();
   }
 
-  /** Returns the queries of an input, without the fallbacks. */
+  /**
+   * Returns the queries of an input, without the fallbacks. Their trees are not kept, because those
+   * of a large site would fill the heap.
+   */
   private List<Part> alternatives(Input input) {
-    return parsed.computeIfAbsent(input, this::parse);
-  }
-
-  private List<Part> parse(Input input) {
-    try {
-      return input.alternatives().stream()
-          .map(query -> new Part(query, ParsedQuery.parse(query.text()).root()))
-          .filter(part -> !isFallback(part))
-          .toList();
-    } catch (PromqlException unreadable) {
-      return List.of(); // the dialect of another engine
+    List<Part> parts = new ArrayList<>();
+    for (Query query : input.alternatives()) {
+      Optional<ParsedQuery> parsed = QueryFacts.of(query.text()).parsed();
+      if (parsed.isEmpty()) {
+        return List.of(); // the dialect of another engine
+      }
+      parts.add(new Part(query, parsed.get().root()));
     }
+    parts.removeIf(this::isFallback);
+    return parts;
   }
 
   /** Returns whether an expression has the same value whatever happens. */
