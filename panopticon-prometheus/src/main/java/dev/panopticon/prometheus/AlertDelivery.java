@@ -2,6 +2,7 @@ package dev.panopticon.prometheus;
 
 import dev.panopticon.core.watch.AcknowledgedFaults;
 import dev.panopticon.core.watch.Round;
+import dev.panopticon.core.watch.TrackerState;
 import dev.panopticon.prometheus.internal.alerting.AlertSettings;
 import dev.panopticon.prometheus.internal.alerting.ClusterDelivery;
 import java.time.Clock;
@@ -98,6 +99,19 @@ public final class AlertDelivery implements Consumer<Round>, AutoCloseable {
    */
   public void accept(Round round, Collection<AcknowledgedFaults> acknowledged) {
     deliveryOf(round.status().cluster().id()).ifPresent(one -> one.accept(round, acknowledged));
+  }
+
+  /**
+   * Returns the state to save after a round, so that its alerts keep their labels after a restart.
+   * It is the {@linkplain Round#state() state of that round}, with the groups and the values of
+   * {@code reopened} that this delivery has chosen.
+   *
+   * <p>Saving the round's own state is enough as long as Alertmanager keeps running, because the
+   * next delivery reads the labels from there. Alertmanager forgets them when it restarts too.
+   */
+  public synchronized TrackerState stateToSave(Round round) {
+    ClusterDelivery delivery = clusters.get(round.status().cluster().id());
+    return delivery == null ? round.state() : delivery.withSentLabels(round.state());
   }
 
   private synchronized Optional<ClusterDelivery> deliveryOf(String cluster) {

@@ -4,8 +4,10 @@ import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.ClusterStatus;
 import dev.panopticon.core.cluster.RootCause;
 import dev.panopticon.core.incident.Incident;
+import dev.panopticon.core.internal.incident.SentLabels;
 import dev.panopticon.core.watch.AcknowledgedFaults;
 import dev.panopticon.core.watch.Round;
+import dev.panopticon.core.watch.TrackerState;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -242,6 +244,21 @@ public final class ActiveAlerts {
         .filter(alert -> alert.component().equals(RootCause.SOURCE))
         .map(alert -> alert.since().truncatedTo(ChronoUnit.MILLIS))
         .findFirst();
+  }
+
+  /** Returns a state of the tracker with the labels under which its alerts are sent. */
+  public synchronized TrackerState withSentLabels(TrackerState state) {
+    SentLabels sent = new SentLabels(incidents.all());
+    Instant at = state.at().orElse(Instant.EPOCH);
+    return new TrackerState(
+        state.cluster(),
+        state.at(),
+        state.subjects(),
+        state.checks(),
+        state.maintenance(),
+        state.faults(),
+        state.incidents().stream().map(one -> sent.applyTo(one, at)).toList(),
+        state.undelivered());
   }
 
   /** Returns whether an earlier run of this replica was the only sender of a listed alert. */

@@ -2,6 +2,7 @@ package dev.panopticon.prometheus.internal.alerting;
 
 import dev.panopticon.core.watch.AcknowledgedFaults;
 import dev.panopticon.core.watch.Round;
+import dev.panopticon.core.watch.TrackerState;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,6 +46,11 @@ public final class ClusterDelivery {
     if (alerts.update(round, acknowledged, clock.instant())) {
       jobs.forEach(SenderPool.Job::wake);
     }
+  }
+
+  /** Returns a state of the tracker with the labels under which its alerts are sent. */
+  public TrackerState withSentLabels(TrackerState state) {
+    return alerts.withSentLabels(state);
   }
 
   /** Returns whether the rounds of the cluster have stopped arriving. */

@@ -1,6 +1,7 @@
 package dev.panopticon.samples.statuspage;
 
 import dev.panopticon.core.watch.Round;
+import dev.panopticon.core.watch.TrackerState;
 import dev.panopticon.prometheus.AlertDelivery;
 import dev.panopticon.prometheus.Alertmanager;
 import dev.panopticon.prometheus.SilenceReconciler;
@@ -124,6 +125,11 @@ final class RunningAlerts implements Consumer<Round>, AutoCloseable {
   AlertState state() {
     SilenceReconciler.Result silences = relay.silences();
     return new AlertState(delivery.map(this::state), silences.others(), silences.problems());
+  }
+
+  /** Returns the state from which the next process continues the alerts of a round. */
+  TrackerState stateToSave(Round round) {
+    return delivery.map(alerts -> alerts.stateToSave(round)).orElse(round.state());
   }
 
   /** Returns what became of the alerts, for the record of incidents. */

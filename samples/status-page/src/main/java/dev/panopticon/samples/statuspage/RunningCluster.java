@@ -134,7 +134,10 @@ final class RunningCluster implements AutoCloseable {
 
   private void save(Round round) {
     LiveCluster live = api().live();
-    archive.accept(live.summary(round), alerts.map(RunningAlerts::alerting).orElse(Alerting.NONE));
+    archive.accept(
+        live.summary(round),
+        alerts.map(RunningAlerts::alerting).orElse(Alerting.NONE),
+        alerts.map(running -> running.stateToSave(round)).orElse(round.state()));
     saveMemory();
     if (!round.status().cluster().isRetired()) {
       replay.afterRound(live);

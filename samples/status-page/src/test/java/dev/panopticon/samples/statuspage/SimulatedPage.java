@@ -13,6 +13,7 @@ import dev.panopticon.prometheus.internal.alerting.AlertSender;
 import dev.panopticon.prometheus.internal.alerting.AlertSettings;
 import dev.panopticon.prometheus.internal.alerting.AlertmanagerApi;
 import dev.panopticon.samples.statuspage.archive.AcknowledgementRepository.Acknowledgement;
+import dev.panopticon.samples.statuspage.archive.Alerting;
 import dev.panopticon.samples.statuspage.archive.Archive;
 import dev.panopticon.samples.statuspage.archive.ArchiveException;
 import dev.panopticon.samples.statuspage.archive.MaintenanceRepository.Period;
@@ -42,6 +43,7 @@ public final class SimulatedPage {
   private final String marker;
   private Archive archive;
   private StatusTracker tracker;
+  private ActiveAlerts alerts;
   private AlertRelay relay;
   private AlertSender sender;
   private Optional<Round> lastRound = Optional.empty();
@@ -78,7 +80,7 @@ public final class SimulatedPage {
   private void start() {
     archive = disk.open(clock);
     tracker = StatusTracker.of(archive.remembered());
-    ActiveAlerts alerts = new ActiveAlerts(AlertSettings.DEFAULT);
+    alerts = new ActiveAlerts(AlertSettings.DEFAULT);
     sender = new AlertSender(alerts, alertmanager, clock, problem -> {});
     relay =
         new AlertRelay(
@@ -96,8 +98,13 @@ public final class SimulatedPage {
   }
 
   private void save() {
-    unsaved.ifPresent(round -> succeeds(() -> archive.accept(new Summary(round, "Prometheus"))));
+    unsaved.ifPresent(round -> succeeds(() -> save(round)));
     unsaved = Optional.empty();
+  }
+
+  private void save(Round round) {
+    archive.accept(
+        new Summary(round, "Prometheus"), Alerting.NONE, alerts.withSentLabels(round.state()));
   }
 
   /** Rates a snapshot, sends what is due, and returns what the page shows. */

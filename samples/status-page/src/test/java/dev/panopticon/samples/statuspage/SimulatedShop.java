@@ -114,7 +114,7 @@ public final class SimulatedShop implements AutoCloseable {
     last =
         new Summary(
             new Round(status, round.state(), round.transitions(), round.remarks()), "Prometheus");
-    archive.accept(last, alerting);
+    archive.accept(last, alerting, last.round().state());
     now = now.plus(time);
     return last;
   }

@@ -169,15 +169,15 @@ public final class Archive implements Consumer<Summary>, AutoCloseable {
   /** Saves a round of a page without an Alertmanager. */
   @Override
   public void accept(Summary summary) {
-    accept(summary, Alerting.NONE);
+    accept(summary, Alerting.NONE, summary.round().state());
   }
 
-  /** Saves a round and the state of its tracker in one transaction. */
-  public synchronized void accept(Summary summary, Alerting alerting) {
+  /** Saves a round and the state for the next process in one transaction. */
+  public synchronized void accept(Summary summary, Alerting alerting, TrackerState state) {
     try {
       List<Runnable> committed = new ArrayList<>();
       database.write(
-          () -> committed.add(save(summary, alerting)),
+          () -> committed.add(save(summary, alerting, state)),
           () -> {
             committed.forEach(Runnable::run);
             present = Optional.of(readPresent());
@@ -224,7 +224,8 @@ public final class Archive implements Consumer<Summary>, AutoCloseable {
   }
 
   /** Saves a round, and returns what to run once the transaction has succeeded. */
-  private Runnable save(Summary summary, Alerting alerting) throws SQLException {
+  private Runnable save(Summary summary, Alerting alerting, TrackerState state)
+      throws SQLException {
     if (!isMigrated) {
       migrate();
     }
@@ -248,7 +249,7 @@ public final class Archive implements Consumer<Summary>, AutoCloseable {
         || failures > 0
         || !round.transitions().isEmpty()
         || !round.incidentEvents().isEmpty()) {
-      tracker.save(round.state());
+      tracker.save(state);
     }
     maintenance.save(now);
     Runnable committed = acknowledgements.save(now);

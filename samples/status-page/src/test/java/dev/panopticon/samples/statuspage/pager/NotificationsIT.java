@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.panopticon.core.cluster.Cluster;
 import dev.panopticon.core.cluster.Component;
 import dev.panopticon.core.sample.Snapshot;
+import dev.panopticon.core.watch.Round;
 import dev.panopticon.core.watch.StatusTracker;
+import dev.panopticon.core.watch.TrackerState;
 import dev.panopticon.prometheus.AlertDelivery;
 import dev.panopticon.prometheus.Alertmanager;
 import dev.panopticon.testing.Generation;
@@ -93,27 +95,44 @@ class NotificationsIT {
 
   @ParameterizedTest
   @EnumSource
-  void outageThatEndsDuringAReboot_isResolved_andTheNextOneNotifies(Generation generation)
+  void outagesThatEndDuringReboots_areResolvedInTheirGroups(Generation generation)
       throws Exception {
-    Shop full = Shop.HEALTHY.withDisk("full");
+    Stage full = Stage.of("the disk is full", Shop.HEALTHY.withDisk("full"));
+    Stage emptied = Stage.of("it was emptied", Shop.HEALTHY);
     String page = "pager FIRING: db critical";
+    String end = "pager RESOLVED: db critical (resolved)";
     try (RealAlertmanager server =
         new RealAlertmanager(generation, Routing.DOCUMENTED, GROUP_INTERVAL, folder)) {
       Alertmanager settings = Alertmanager.at(server.uri()).withResendEvery(Duration.ofSeconds(1));
       try (AlertDelivery alerts = settings.start()) {
-        pollUntil(server, Stage.of("the disk is full", full), alerts, List.of(page));
-        server.awaitGroupInterval();
+        pollUntil(server, full, alerts, List.of(page));
+        reboot(server, alerts, full);
       }
-
-      server.restart(/* isCrash= */ false);
-
       try (AlertDelivery alerts = settings.start()) {
-        String end = "pager RESOLVED: db critical (resolved)";
-        pollUntil(server, Stage.of("it was emptied", Shop.HEALTHY), alerts, List.of(page, end));
+        pollUntil(server, emptied, alerts, List.of(page, end));
         server.awaitGroupInterval();
-        pollUntil(server, Stage.of("it is full again", full), alerts, List.of(page, end, page));
+        pollUntil(server, full, alerts, List.of(page, end, page));
+        reboot(server, alerts, full);
       }
+      try (AlertDelivery alerts = settings.start()) {
+        pollUntil(server, emptied, alerts, List.of(page, end, page, end));
+      }
+
+      assertThat(server.received())
+          .map(one -> one.group().labels().get("service"))
+          .containsExactly("shop/db", "shop/db", "shop/db/2", "shop/db/2");
     }
+  }
+
+  /** Saves the state of a last round, ends the delivery, and restarts Alertmanager. */
+  private void reboot(RealAlertmanager server, AlertDelivery alerts, Stage stage) throws Exception {
+    server.awaitGroupInterval();
+    Round last = tracker.track(RULES, stage.snapshot().apply(Instant.now())).orElseThrow();
+    alerts.accept(last);
+    TrackerState saved = alerts.stateToSave(last);
+    alerts.close();
+    server.restart(/* isCrash= */ false);
+    tracker.change(any -> saved);
   }
 
   @Test

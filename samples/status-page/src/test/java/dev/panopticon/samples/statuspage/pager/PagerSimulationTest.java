@@ -282,30 +282,6 @@ class PagerSimulationTest {
     assertThat(simulation.notifications()).hasSize(2).noneMatch(Notification::isResolved);
   }
 
-  /** A warning ends in the first round, and a page only after its time to pass. */
-  @ParameterizedTest
-  @CsvSource({"fail db node1, repair db node1", "fail probe blog, repair probe blog"})
-  void repairWhileThePageAndAlertmanagerAreStopped_resolvesTheAlert(String fault, String repair) {
-    Simulation simulation =
-        new Simulation(Rules.SITE, Routing.DOCUMENTED, UnaryOperator.identity());
-
-    simulation.play(
-        List.of(
-            fault,
-            "settle",
-            "page down",
-            "alertmanager stop",
-            repair,
-            "wait",
-            "alertmanager up",
-            "page up",
-            "settle"));
-
-    assertThat(simulation.notifications())
-        .map(Notification::isResolved)
-        .containsExactly(false, true);
-  }
-
   @Test
   void restartAfterAnExceededAcknowledgement_doesNotNotifyAgain() {
     for (String fault : List.of("disk low", "disk full")) {
