@@ -104,7 +104,8 @@ public final class AlertDelivery implements Consumer<Round>, AutoCloseable {
   /**
    * Returns the state to save after a round, so that its alerts keep their labels after a restart.
    * It is the {@linkplain Round#state() state of that round}, with the groups and the values of
-   * {@code reopened} that this delivery has chosen.
+   * {@code reopened} that this delivery has chosen, and with the alerts that it has added for
+   * failures which the tracker leaves to the alert of their cause.
    *
    * <p>Saving the round's own state is enough as long as Alertmanager keeps running, because the
    * next delivery reads the labels from there. Alertmanager forgets them when it restarts too.

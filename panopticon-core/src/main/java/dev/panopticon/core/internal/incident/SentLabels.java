@@ -6,15 +6,19 @@ import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.incident.Incident.Alert;
 import dev.panopticon.core.rating.Rating;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * Promise 6: the labels under which a delivery has sent its alerts. It knows more than the tracker,
- * so it may have chosen another group, or reopened an alert.
+ * so it may have chosen another group, reopened an alert, or sent one for a failure that the
+ * tracker takes for covered.
  */
 public final class SentLabels {
   private final Map<Reported, Alert> byFailure = new HashMap<>();
@@ -31,16 +35,47 @@ public final class SentLabels {
     }
   }
 
-  /** Returns an incident of the tracker with the labels under which its failures were sent. */
-  public Incident applyTo(Incident tracked, Instant at) {
-    TrackedIncident copy = new TrackedIncident(tracked, at);
-    for (Alert own : tracked.alerts()) {
-      reported(tracked, own)
-          .flatMap(failure -> Stream.ofNullable(byFailure.get(failure)))
-          .findFirst()
-          .ifPresent(sent -> copy.put(relabelled(own, sent)));
+  /** Returns the incidents of the tracker with the alerts under which their failures were sent. */
+  public List<Incident> applyTo(List<Incident> tracked, Instant at) {
+    Set<Alert> saved = new HashSet<>();
+    for (Incident incident : tracked) {
+      incident.alerts().forEach(own -> sentFor(incident, own).ifPresent(saved::add));
     }
-    return List.copyOf(copy.alerts.values()).equals(tracked.alerts()) ? tracked : copy.toIncident();
+    List<Incident> labelled = new ArrayList<>();
+    for (Incident incident : tracked) {
+      TrackedIncident copy = new TrackedIncident(incident, at);
+      for (Alert own : incident.alerts()) {
+        sentFor(incident, own).ifPresent(sent -> copy.put(relabelled(own, sent)));
+      }
+      addAlertsOfCovered(copy, saved);
+      boolean isSame = List.copyOf(copy.alerts.values()).equals(incident.alerts());
+      labelled.add(isSame ? incident : copy.toIncident());
+    }
+    return labelled;
+  }
+
+  private Optional<Alert> sentFor(Incident tracked, Alert own) {
+    return reported(tracked, own).flatMap(one -> Stream.ofNullable(byFailure.get(one))).findFirst();
+  }
+
+  /**
+   * Adds the alerts that only the delivery has, so that the next run can resolve them.
+   *
+   * @param saved the sent alerts that some incident has already; the added ones are put into it
+   */
+  private void addAlertsOfCovered(TrackedIncident incident, Set<Alert> saved) {
+    for (TrackedFailure failure : incident.lasting().toList()) {
+      Alert sent = byFailure.get(new Reported(failure.place, failure.severity));
+      if (sent == null || failure.notice != Failure.Notice.COVERED) {
+        continue;
+      }
+      if (!incident.alerts.containsKey(sent.component()) && saved.add(sent)) {
+        incident.put(sent);
+      }
+      if (sent.equals(incident.alerts.get(sent.component()))) {
+        failure.notice = Failure.Notice.ANNOUNCED;
+      }
+    }
   }
 
   private static Stream<Reported> reported(Incident incident, Alert alert) {

@@ -16,6 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The state can be saved before the delivery has seen its round. Times are in seconds. */
 class SentLabelsTest {
@@ -35,8 +36,9 @@ class SentLabelsTest {
   void savedAlert_hasTheSentLabels_butLosesNoPage(
       String name, long paged, Long reopened, long sent, Long sentReopened, long expected) {
     SentLabels labels = new SentLabels(List.of(outage("disk", "db/2", sent, sentReopened)));
+    List<Incident> tracked = List.of(outage("disk", "db", paged, reopened));
 
-    Alert saved = labels.applyTo(outage("disk", "db", paged, reopened), NOW).alerts().getFirst();
+    Alert saved = labels.applyTo(tracked, NOW).getFirst().alerts().getFirst();
 
     assertThat(saved.group().service()).isEqualTo("db/2");
     assertThat(saved.reopened()).contains(Instant.ofEpochSecond(expected));
@@ -44,10 +46,44 @@ class SentLabelsTest {
 
   @Test
   void outageThatTheDeliveryHasNotSeen_keepsItsOwnLabels() {
-    Incident unsent = outage("up", "db", 90, null);
+    List<Incident> unsent = List.of(outage("up", "db", 90, null));
 
     assertThat(new SentLabels(List.of(outage("disk", "db/2", 10, 30L))).applyTo(unsent, NOW))
         .isEqualTo(unsent);
+  }
+
+  @Test
+  void alertOfACoveredFailure_isSaved() {
+    List<Incident> sent = List.of(outage("disk", "db/2", 10, 30L));
+
+    assertThat(new SentLabels(sent).applyTo(List.of(withoutAlert(Notice.COVERED)), NOW))
+        .isEqualTo(sent);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"WAITING", "MUTED"})
+  void failureThatHasYetToPage_getsNoAlert(Notice notice) {
+    List<Incident> tracked = List.of(withoutAlert(notice));
+
+    assertThat(new SentLabels(List.of(outage("disk", "db/2", 10, 30L))).applyTo(tracked, NOW))
+        .isEqualTo(tracked);
+  }
+
+  @Test
+  void alertWhoseFailuresAreInTwoIncidents_isSavedOnce() {
+    TrackedIncident sent = new TrackedIncident(outage("disk", "db", 10, null), NOW);
+    Incident other = outage("up", "db", 10, null);
+    new TrackedFailure(other.failures().getFirst(), NOW).moveTo(sent);
+    List<Incident> tracked = List.of(withoutAlert(Notice.COVERED), other);
+
+    assertThat(new SentLabels(List.of(sent.toIncident())).applyTo(tracked, NOW)).isEqualTo(tracked);
+  }
+
+  private static Incident withoutAlert(Notice notice) {
+    TrackedIncident incident = new TrackedIncident(outage("disk", "db", 10, null), NOW);
+    incident.alerts.clear();
+    incident.failures.forEach(one -> one.notice = notice);
+    return incident.toIncident();
   }
 
   private static Incident outage(String check, String group, long paged, Long reopened) {

@@ -257,7 +257,7 @@ public final class ActiveAlerts {
         state.checks(),
         state.maintenance(),
         state.faults(),
-        state.incidents().stream().map(one -> sent.applyTo(one, at)).toList(),
+        sent.applyTo(state.incidents(), at),
         state.undelivered());
   }
 

@@ -9,6 +9,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The page and Alertmanager restart together, so only the saved state knows the open alerts. */
 class RebootTest {
@@ -46,6 +47,29 @@ class RebootTest {
     assertThat(byGroup(play(story, "later", STOP, "repair-all", START, "later")))
         .as("it is repaired meanwhile")
         .isEqualTo(undisturbed);
+  }
+
+  /** The tracker takes the warning of web for covered, so only the delivery has its alert. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "lose node3, settle, acknowledge web, later, lose node1, settle",
+        "disk low, wait, lose node1, wait, acknowledge web, later"
+      })
+  void alertThatFollowsAnAcknowledgement_isResolved(String story) {
+    Pager before = pager(play(story));
+    Pager after = pager(play(story, STOP, "repair-all", START, "later"));
+
+    assertThat(before.openAlerts())
+        .map(Notification::name)
+        .anyMatch(one -> one.startsWith("web warning"));
+    assertThat(after.openAlerts()).isEmpty();
+  }
+
+  private static Pager pager(List<Notification> received) {
+    Pager pager = new Pager();
+    received.forEach(pager::receive);
+    return pager;
   }
 
   private static Map<Routing.Group, List<Notification>> byGroup(List<Notification> received) {
