@@ -1,6 +1,8 @@
 package dev.panopticon.prometheus.internal.alerting;
 
 import dev.panopticon.core.incident.AlertMessage;
+import dev.panopticon.core.incident.Failure;
+import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.watch.Round;
 import java.time.Instant;
 import java.util.Collection;
@@ -20,10 +22,20 @@ final class RestoredAlerts {
   /** Adds the alerts that the tracker had before its first round. */
   void addAllBefore(Round first) {
     String cluster = first.status().cluster().id();
-    first.earlierIncidents().stream()
-        .flatMap(incident -> incident.alerts().stream())
-        .map(alert -> new Alert(Alert.Name.of(cluster, alert), alert.since(), NO_TEXT))
-        .forEach(alert -> alerts.put(alert.name(), alert));
+    for (Incident incident : first.earlierIncidents()) {
+      for (Incident.Alert saved : incident.alerts()) {
+        Alert.Name name = Alert.Name.of(cluster, saved);
+        alerts.put(name, new Alert(name, saved.since(), NO_TEXT, evidence(incident, saved)));
+      }
+    }
+  }
+
+  private static AlertEvidence evidence(Incident incident, Incident.Alert alert) {
+    return AlertEvidence.of(
+        incident.failures().stream()
+            .filter(one -> one.notice() == Failure.Notice.ANNOUNCED)
+            .filter(one -> one.place().component().equals(alert.component()))
+            .toList());
   }
 
   List<Alert> all() {

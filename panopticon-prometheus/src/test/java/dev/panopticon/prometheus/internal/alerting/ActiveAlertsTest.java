@@ -313,6 +313,16 @@ class ActiveAlertsTest {
     assertThat(standing()).containsExactly("resolved consul critical since -1 at -1");
   }
 
+  @Test
+  void take_restoredAlertThatIsOver_namesItsCheck() {
+    pair.round("warning", "healthy");
+    take("healthy", "healthy");
+
+    assertThat(alerts.notice(pair.now(), pair.now()).resolved())
+        .map(ended -> ended.alert().evidence().checksText())
+        .containsExactly("up is healthy");
+  }
+
   private boolean take(String consul, String application) {
     return alerts.update(pair.round(consul, application), List.of(), pair.now());
   }
