@@ -54,9 +54,8 @@ final class IncidentAlerts {
                 .filter(one -> one.name().group().equals(name.group()))
                 .filter(one -> presentId(one).equals(name.component()))
                 .findFirst());
-    // A milder alert keeps the start, or group_wait would let it arrive after the end of the page.
     Instant start =
-        open.or(() -> last.filter(one -> one.name().severity().isWorseThan(alert.severity())))
+        open.or(() -> last.filter(one -> mustKeepStart(one.name(), name)))
             .map(Alert::startsAt)
             .orElseGet(() -> last.isPresent() ? now : start(incident, alert, failures));
     boolean isNew = alert.since().equals(round.status().at());
@@ -75,6 +74,15 @@ final class IncidentAlerts {
         AlertEvidence.of(
             Stream.concat(failures.stream(), unseen(incident, last)).distinct().toList()),
         isSeen || isNew ? now : last.map(Alert::seenAt).orElse(Instant.EPOCH));
+  }
+
+  /**
+   * A milder alert, or one for another team, may go to another receiver. With a new start, {@code
+   * group_wait} would let it arrive after the end of the alert that it replaces.
+   */
+  private static boolean mustKeepStart(Alert.Name replaced, Alert.Name next) {
+    return replaced.severity().isWorseThan(next.severity())
+        || !replaced.custom().equals(next.custom());
   }
 
   /**

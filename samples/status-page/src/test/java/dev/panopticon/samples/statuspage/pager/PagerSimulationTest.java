@@ -246,6 +246,7 @@ class PagerSimulationTest {
           a rule is added under an acknowledged cause | lose node1, rules cut-off, settle, acknowledge host, rules whole
           a repair is not saved before a restart    | release flawed, fail proxy cart, settle, repair proxy cart, writes fail, settle, maintain probe, settle, page down, wait, disk low, settle
           a warning is acknowledged as its rule goes | disk full, wait, acknowledge db, disk low, settle, rules cut-off, acknowledge db, wait, rules whole
+          a warning becomes an outage of another team | fail web node1, wait, rules cut-off, wait, rules whole, settle, release bad
           """)
   void rareSequence_keepsTheRule(String name, String events) {
     List<Routing> routings =
