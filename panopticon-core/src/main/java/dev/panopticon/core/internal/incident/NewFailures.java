@@ -78,11 +78,7 @@ record NewFailures(
             .filter(one -> !blame.areNodesBack(one.place))
             .filter(one -> blame.hasSameCause(place, one) || returnsUnderAnyCause(place, one))
             .reduce((first, later) -> later);
-    boolean isFurtherTarget =
-        lasting.stream().anyMatch(one -> one.isCritical() && one.incident != null);
-    Instant since =
-        round.fault(place).filter(any -> !isFurtherTarget).map(Fault::since).orElse(round.at);
-    TrackedFailure failure = TrackedFailure.open(place, severity, since, round.at);
+    TrackedFailure failure = TrackedFailure.open(place, severity, start(place, lasting), round.at);
     earlier.ifPresent(
         one -> failure.noteReturn(one, Duration.between(one.changedAt, round.at), round.at));
     // An alert that is still open for other reasons reports the return too.
@@ -99,6 +95,18 @@ record NewFailures(
         .findFirst()
         .ifPresent(last -> inherit(failure, last));
     byCheck.at(place).add(failure);
+  }
+
+  /** The fault of a check is older than the outage of a further target, or the next one of this. */
+  private Instant start(Place place, List<TrackedFailure> lasting) {
+    Instant since = round.fault(place).map(Fault::since).orElse(round.at);
+    boolean isFurtherTarget =
+        lasting.stream().anyMatch(one -> one.isCritical() && one.incident != null);
+    boolean isNextOutage =
+        !place.target().isEmpty()
+            && byCheck.at(place).stream()
+                .anyMatch(one -> !one.lasts() && one.isAt(place) && !one.changedAt.isBefore(since));
+    return isFurtherTarget || isNextOutage ? round.at : since;
   }
 
   /** Promise 8: a return that a person expects continues the acknowledged alert. */

@@ -20,9 +20,10 @@ final class NewFindings {
   boolean note(Set<Alert.Name> firing, ClusterStatus status) {
     // Alertmanager waits before its first notification, which can still get the reason.
     boolean hasNewReason = noteReasons(firing.isEmpty() ? List.of() : status.causes());
-    // The text that Alertmanager has may still say that the check passes.
-    boolean hasNewFault = noteFailing(firing, status);
-    return hasNewReason || hasNewFault;
+    // Its text may still say that a check passes, or fails. After a restart, that text is also
+    // the only record of a repair that could not be saved.
+    boolean hasOtherFaults = noteFailing(firing, status);
+    return hasNewReason || hasOtherFaults;
   }
 
   private boolean noteReasons(List<Cause> causes) {
@@ -43,7 +44,7 @@ final class NewFindings {
           .filter(check -> !name.severity().isWorseThan(check.freshFault()))
           .forEach(check -> present.add(Subject.check(name.component(), check.check().id())));
     }
-    failing.retainAll(present);
-    return failing.addAll(present);
+    boolean hasFewer = failing.retainAll(present);
+    return failing.addAll(present) || hasFewer;
   }
 }

@@ -247,6 +247,7 @@ class PagerSimulationTest {
           a repair is not saved before a restart    | release flawed, fail proxy cart, settle, repair proxy cart, writes fail, settle, maintain probe, settle, page down, wait, disk low, settle
           a warning is acknowledged as its rule goes | disk full, wait, acknowledge db, disk low, settle, rules cut-off, acknowledge db, wait, rules whole
           a warning becomes an outage of another team | fail web node1, wait, rules cut-off, wait, rules whole, settle, release bad
+          an address returns after an unsaved repair | fail probe login, wait, wait, repair probe login, writes fail, wait, page down, fail probe login, later, wait, wait
           """)
   void rareSequence_keepsTheRule(String name, String events) {
     List<Routing> routings =
