@@ -218,6 +218,11 @@ final class DeliveredIncidents {
         beforeRound = saved.withTimeOfPage(alert).addTo(beforeRound, isUnlisted, at);
       }
     }
+    for (Alert alert : found) {
+      if (saved.isSplitOff(alert, found)) {
+        beforeRound = alert.asFound().addTo(beforeRound, isUnlisted, at);
+      }
+    }
     incidents = round.incidentsAfter(beforeRound, options());
   }
 

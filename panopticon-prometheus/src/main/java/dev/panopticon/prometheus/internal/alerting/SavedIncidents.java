@@ -53,6 +53,21 @@ record SavedIncidents(List<Incident> all) {
         .findFirst();
   }
 
+  /**
+   * Returns whether a delivery has sent some failures of a saved alert as an alert of their own,
+   * while the others are still listed under the saved one.
+   */
+  boolean isSplitOff(Alert listed, List<Alert> allListed) {
+    String component = listed.name().component();
+    return formOf(listed).isEmpty()
+        && allListed.stream()
+            .anyMatch(one -> one.name().component().equals(component) && formOf(one).isPresent())
+        && all.stream()
+            .flatMap(incident -> incident.failures().stream())
+            .filter(one -> one.lasts() && one.notice() == Failure.Notice.ANNOUNCED)
+            .anyMatch(one -> listed.asFound().reports(one.place()));
+  }
+
   private static boolean isSame(Incident.Alert saved, Alert.Name listed) {
     return Alert.Name.of(listed.cluster(), saved).equals(listed);
   }

@@ -248,6 +248,7 @@ class PagerSimulationTest {
           a warning is acknowledged as its rule goes | disk full, wait, acknowledge db, disk low, settle, rules cut-off, acknowledge db, wait, rules whole
           a warning becomes an outage of another team | fail web node1, wait, rules cut-off, wait, rules whole, settle, release bad
           an address returns after an unsaved repair | fail probe login, wait, wait, repair probe login, writes fail, wait, page down, fail probe login, later, wait, wait
+          a second restart finds two groups of one check | writes fail, fail probe blog, settle, fail probe login, page down, later, writes work, page up, settle, page down
           """)
   void rareSequence_keepsTheRule(String name, String events) {
     List<Routing> routings =
