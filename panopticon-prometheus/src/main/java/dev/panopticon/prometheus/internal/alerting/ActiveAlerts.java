@@ -80,7 +80,7 @@ public final class ActiveAlerts {
    * The alerts that an Alertmanager should get.
    *
    * @param changes grows with the first round, and whenever an alert begins or ends, its cause gets
-   *     a new reason, or a check of its component begins or ceases to fail
+   *     a new reason, or a check of its component begins to fail or passes again
    */
   record Notice(
       long changes, List<Alert> firing, List<Resolved> resolved, Optional<Heartbeat> heartbeat) {

@@ -1,7 +1,9 @@
 package dev.panopticon.prometheus.internal.alerting;
 
+import dev.panopticon.core.check.CheckStatus;
 import dev.panopticon.core.cluster.Cause;
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.cluster.ComponentStatus;
 import dev.panopticon.core.watch.Subject;
 import java.util.HashSet;
 import java.util.List;
@@ -36,15 +38,22 @@ final class NewFindings {
     return reasons.addAll(present);
   }
 
+  /** A check without an answer is not repaired. */
   private boolean noteFailing(Set<Alert.Name> names, ClusterStatus status) {
     Set<Subject> present = new HashSet<>();
+    Set<Subject> repaired = new HashSet<>();
     for (Alert.Name name : names) {
-      status.component(name.component()).stream()
-          .flatMap(component -> component.checks().stream())
-          .filter(check -> !name.severity().isWorseThan(check.freshFault()))
-          .forEach(check -> present.add(Subject.check(name.component(), check.check().id())));
+      for (CheckStatus check :
+          status.component(name.component()).map(ComponentStatus::checks).orElse(List.of())) {
+        Subject subject = Subject.check(name.component(), check.check().id());
+        if (!name.severity().isWorseThan(check.freshFault())) {
+          present.add(subject);
+        } else if (failing.contains(subject) && check.measured().rating().isHealthy()) {
+          repaired.add(subject);
+        }
+      }
     }
-    boolean hasFewer = failing.retainAll(present);
-    return failing.addAll(present) || hasFewer;
+    failing.retainAll(present);
+    return failing.addAll(present) || !repaired.isEmpty();
   }
 }

@@ -323,6 +323,13 @@ class ActiveAlertsTest {
         .containsExactly("up is healthy");
   }
 
+  @Test
+  void take_gapDuringAnOutage_isNothingToSend() {
+    take("critical", "healthy");
+
+    assertThat(take("failed", "failed")).isFalse();
+  }
+
   private boolean take(String consul, String application) {
     return alerts.update(pair.round(consul, application), List.of(), pair.now());
   }
