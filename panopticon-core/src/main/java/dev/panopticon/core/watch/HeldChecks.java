@@ -174,6 +174,8 @@ final class HeldChecks {
       EndedOutage outage) {
     Subject subject = Subject.check(component.id(), measured.check().id());
     boolean isOld = outage.failsByStrays(measured);
+    boolean hasResumed =
+        new ResumedTraffic(component, snapshot, cluster.hostLabel()).holds(measured, inEffect);
     Aftermath aftermath = new Aftermath(before, cluster, at);
     boolean isByShare =
         !memory.streaks().isEmpty()
@@ -188,7 +190,7 @@ final class HeldChecks {
         Gaps.resumed(memory, at),
         measured,
         at,
-        aftermath.holds(component, measured, memory, checks) || isOld,
+        aftermath.holds(component, measured, memory, checks) || isOld || hasResumed,
         isByShare ? Streaks.Counting.BY_SHARE : byTime);
   }
 

@@ -2,6 +2,7 @@ package dev.panopticon.core.internal.traffic;
 
 import dev.panopticon.core.rating.Rating;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -85,6 +86,19 @@ public record SteadyRule(Duration window, Limits limits, double criticalFrom)
   /** Half of the usual traffic of a busy service is no loss, however high it was some hours ago. */
   private boolean isAsUsual(Numbers numbers) {
     return numbers.get(USUAL) >= BUSY && value(numbers) >= numbers.get(USUAL) / 2;
+  }
+
+  /**
+   * Returns whether a shorter window has so many requests that they would be no loss. If it has far
+   * more than the window of this rule, the two contradict each other and show nothing.
+   *
+   * @param values the results of a voter's queries, by name
+   * @param requests the number of its requests in the shorter window
+   */
+  public boolean hasResumed(Map<String, Double> values, double requests, Duration shorter) {
+    double perSecond = Window.recent(shorter).perSecond(requests);
+    return perSecond > COLLAPSED * values.getOrDefault(USUAL, Double.POSITIVE_INFINITY)
+        && requests <= 2 * values.getOrDefault(Window.recent(window).name(Window.REQUESTS), 0.0);
   }
 
   /**

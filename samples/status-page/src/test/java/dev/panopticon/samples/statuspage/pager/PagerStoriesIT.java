@@ -100,6 +100,10 @@ class PagerStoriesIT {
             List.of(new Outage(Outage.Kind.DEAD_SERVICE, 300, 1_500, 300, 300, 1_980)),
             List.of(new Plan(Mishap.BLIND, 1_470, 1_500, -1))),
         Arguments.of(
+            "two gaps hide most of an outage, and the second ends with its repair",
+            List.of(new Outage(Outage.Kind.DEAD_SERVICE, 360, 840, 300, 480, 1_560)),
+            List.of(new Plan(Mishap.BLIND, 540, 840, -1))),
+        Arguments.of(
             "a gap at the start of an outage delays it more than the warning of a route",
             List.of(new Outage(Outage.Kind.FAILED_REQUESTS, 300, 840, 300, 300, 1_320)),
             List.of(
