@@ -11,8 +11,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -38,14 +40,20 @@ class LastReleaseIT {
               "team-of-its-own",
               ".*cause=.*, severity=critical, team=\\w+",
               Change.NEW_ALERT,
-              "the team of a service did not hear of an outage that another team had caused"));
+              "the team of a service did not hear of an outage that another team had caused"),
+          new Intended(
+              "instances-come-and-go",
+              ".*severity=critical.*",
+              Change.ONE_ALERT_FOR_ONE_CHECK,
+              "one check that kept failing and passing had two firing alerts, in two groups"));
 
   /**
    * The seeds of files that every run includes, because few others have the same result. The first
-   * has the intended alert, and the second an alert that is reopened.
+   * has the intended alert, the second an alert that is reopened, and the third one that the
+   * release sent twice.
    */
   private static final List<Long> RARE_SEEDS =
-      List.of((41873905L << 32) + 30, (41873905L << 32) + 1036);
+      List.of((41873905L << 32) + 30, (41873905L << 32) + 1036, (76148372L << 32) + 191);
 
   /** The letters of the ratings, from the best to the worst. */
   private static final String ORDER = ".wuc";
@@ -54,7 +62,8 @@ class LastReleaseIT {
     BETTER,
     WORSE,
     NEWLY_RATED,
-    NEW_ALERT
+    NEW_ALERT,
+    ONE_ALERT_FOR_ONE_CHECK
   }
 
   /**
@@ -62,7 +71,7 @@ class LastReleaseIT {
    *
    * @param trait what an input must have to be affected, or its name if it has no traits
    * @param subjects a regular expression for the checks and components whose ratings change, or for
-   *     the labels of a new alert
+   *     the labels of an alert
    */
   private record Intended(String trait, String subjects, Change change, String wrongResult) {}
 
@@ -86,12 +95,21 @@ class LastReleaseIT {
           && rest.stream().allMatch(one -> one.matches(labels));
     }
 
+    /** Returns whether the only change is that some alerts are no longer sent twice. */
+    boolean onlyDropsCopiesOf(Predicate<String> isOfOneFault) {
+      List<String> dropped = new ArrayList<>(alerts(was));
+      return alerts(is).stream().allMatch(dropped::remove)
+          && alerts(is).containsAll(dropped)
+          && dropped.stream().allMatch(isOfOneFault);
+    }
+
     private static List<String> alerts(String list) {
       return Pattern.compile("\\{(.*?)}").matcher(list).results().map(one -> one.group(1)).toList();
     }
   }
 
   private final Map<String, Set<String>> traits = new HashMap<>();
+  private final Map<String, String> released = new TreeMap<>();
 
   @TempDir private Path folder;
 
@@ -106,7 +124,7 @@ class LastReleaseIT {
 
     List<Difference> differences;
     try (EditedTemplates site = new EditedTemplates(folder.resolve("server"))) {
-      Map<String, String> released = release.observe(inputs, site.history());
+      released.putAll(release.observe(inputs, site.history()));
       if (commit.isEmpty()) {
         assertThat(refusedInputs(released))
             .as("inputs that the release refuses")
@@ -229,8 +247,14 @@ class LastReleaseIT {
         intended.stream().filter(one -> traitsOf(difference).contains(one.trait()));
     return switch (difference.kind()) {
       case "alerts" ->
-          ofInput.anyMatch(
-              one -> one.change() == Change.NEW_ALERT && difference.onlyAdds(one.subjects()));
+          ofInput.anyMatch(one ->
+              switch (one.change()) {
+                case NEW_ALERT -> difference.onlyAdds(one.subjects());
+                case ONE_ALERT_FOR_ONE_CHECK ->
+                    difference.onlyDropsCopiesOf(alert ->
+                        alert.matches(one.subjects()) && hasOneCriticalCheck(difference, alert));
+                case BETTER, WORSE, NEWLY_RATED -> false;
+              });
       case "rating" ->
           difference.hasOnly(
               ofInput
@@ -239,6 +263,16 @@ class LastReleaseIT {
                   .toList());
       default -> false;
     };
+  }
+
+  /** Returns whether only one check of an alert's component has been critical in any round. */
+  private boolean hasOneCriticalCheck(Difference difference, String alert) {
+    String component = alert.replaceFirst(".*component=([^,]+).*", "$1");
+    String prefix = "%s rating %s/".formatted(difference.input(), component);
+    return released.entrySet().stream()
+            .filter(fact -> fact.getKey().startsWith(prefix) && fact.getValue().contains("c"))
+            .count()
+        == 1;
   }
 
   private Set<String> traitsOf(Difference difference) {

@@ -143,6 +143,9 @@ final class TeamFiles {
     int pauseEvery = random.nextInt(3) == 0 ? 4 : ROUNDS + 1;
     int failingInstances = random.nextBoolean() ? instances : 1;
     int value = random.nextInt(4) == 0 ? 50 : 500;
+    if (fault.equals("up") && pauseEvery < ROUNDS) {
+      traits.add("instances-come-and-go");
+    }
     if (fault.equals("queue") && pauseEvery < ROUNDS) {
       traits.add("peaks-of-a-value");
     }
