@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
@@ -74,6 +75,16 @@ class ResumedTrafficTest {
         .isEqualTo(540);
   }
 
+  @Test
+  void shortWindow_withMoreRequestsThanTheLongOne_excusesNothing() {
+    BiFunction<Query, Integer, Answer> contradictory =
+        (query, second) ->
+            answer(query, second, query.text().contains("[5m]") ? lostUntil(LATER) : _ -> USUAL);
+
+    assertThat(firstCritical(cluster(Voters.wholeCluster(), "requests"), contradictory))
+        .isEqualTo(300);
+  }
+
   private static IntToDoubleFunction lostUntil(int end) {
     return steadyIf(second -> second < 0 || second >= end);
   }
@@ -95,12 +106,20 @@ class ResumedTrafficTest {
 
   /** Returns when the traffic is first critical, if no query is answered from 0 until some time. */
   private static int firstCritical(Cluster cluster, int gapEnd, IntToDoubleFunction... instances) {
+    return firstCritical(
+        cluster,
+        (query, second) ->
+            second >= 0 && second < gapEnd
+                ? Answer.failed("timeout")
+                : answer(query, second, instances));
+  }
+
+  private static int firstCritical(Cluster cluster, BiFunction<Query, Integer, Answer> source) {
     StatusTracker tracker = StatusTracker.create();
     for (int second = -60; second < 900; second += STEP) {
       Map<Query, Answer> answers = new HashMap<>();
       for (Query query : cluster.queries()) {
-        boolean isGap = second >= 0 && second < gapEnd;
-        answers.put(query, isGap ? Answer.failed("timeout") : answer(query, second, instances));
+        answers.put(query, source.apply(query, second));
       }
       Snapshot snapshot = new Snapshot(Instant.ofEpochSecond(LATER + second), answers);
       Round round = tracker.track(cluster, snapshot).orElseThrow();
