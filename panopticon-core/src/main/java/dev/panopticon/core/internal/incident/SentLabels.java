@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,17 +42,55 @@ public final class SentLabels {
     for (Incident incident : tracked) {
       incident.alerts().forEach(own -> sentFor(incident, own).ifPresent(saved::add));
     }
+    List<TrackedIncident> copies = new ArrayList<>();
+    tracked.forEach(one -> copies.add(new TrackedIncident(one, at)));
     List<Incident> labelled = new ArrayList<>();
-    for (Incident incident : tracked) {
-      TrackedIncident copy = new TrackedIncident(incident, at);
+    for (int i = 0; i < tracked.size(); i++) {
+      Incident incident = tracked.get(i);
+      TrackedIncident copy = copies.get(i);
       for (Alert own : incident.alerts()) {
         sentFor(incident, own).ifPresent(sent -> copy.put(relabelled(own, sent)));
       }
+      boolean isSplit = splitOffOtherGroups(copy, saved, copies);
       addAlertsOfCovered(copy, saved);
-      boolean isSame = List.copyOf(copy.alerts.values()).equals(incident.alerts());
+      boolean isSame = !isSplit && List.copyOf(copy.alerts.values()).equals(incident.alerts());
       labelled.add(isSame ? incident : copy.toIncident());
     }
+    copies.stream().skip(tracked.size()).map(TrackedIncident::toIncident).forEach(labelled::add);
     return labelled;
+  }
+
+  /**
+   * A tracker that began without a saved state can have one alert for failures that were sent in
+   * several groups. Each further group gets an incident, so that the next run can resolve it.
+   *
+   * @param all the incidents, to which the new ones are added
+   * @return whether any failure was moved
+   */
+  private boolean splitOffOtherGroups(
+      TrackedIncident incident, Set<Alert> saved, List<TrackedIncident> all) {
+    Map<Alert, List<TrackedFailure>> others = new LinkedHashMap<>();
+    for (TrackedFailure failure : incident.lasting().filter(TrackedFailure::isAnnounced).toList()) {
+      Alert own = incident.alerts.get(failure.component());
+      Alert sent = byFailure.get(new Reported(failure.place, failure.severity));
+      if (own != null
+          && sent != null
+          && !saved.contains(sent)
+          && sent.severity() == own.severity()
+          && !sent.group().service().equals(own.group().service())) {
+        others.computeIfAbsent(sent, _ -> new ArrayList<>()).add(failure);
+      }
+    }
+    others.forEach((sent, failures) -> {
+      TrackedIncident part = TrackedIncident.open(incident.cause, sent.since(), all);
+      part.summary = incident.summary;
+      part.assignee = incident.assignee;
+      part.coverage = incident.coverage;
+      part.put(sent);
+      failures.forEach(failure -> failure.moveTo(part));
+      saved.add(sent);
+    });
+    return !others.isEmpty();
   }
 
   private Optional<Alert> sentFor(Incident tracked, Alert own) {

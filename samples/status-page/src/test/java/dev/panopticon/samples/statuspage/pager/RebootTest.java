@@ -36,6 +36,9 @@ class RebootTest {
           a further address fails         | fail probe blog, settle, acknowledge probe, settle, fail probe login, settle
           a second group after a reboot   | fail probe blog, settle, page down, alertmanager stop, repair probe blog, alertmanager up, page up, later, fail probe blog, settle
           a second group after a lost end | disk full, settle, alertmanager unreachable, disk ok, later, alertmanager up, later, disk full, settle
+          a second group without a state  | writes fail, fail probe blog, settle, fail probe login, page down, later, writes work, page up, settle
+          the same, for backends          | writes fail, fail proxy search, settle, fail proxy cart, page down, later, writes work, page up, settle
+          the same, and acknowledged      | writes fail, fail probe blog, settle, fail probe login, page down, later, writes work, page up, settle, acknowledge probe, later
           """)
   void alert_keepsItsLabels_untilItIsResolved(String name, String story) {
     var undisturbed = byGroup(play(story, "later", "repair-all", "later"));
