@@ -116,13 +116,13 @@ public final class ActiveAlerts {
       changes++;
     } else {
       betweenRounds = Duration.between(lastRoundAt, now);
+      // Until then, the alerts that must be reopened may still be waiting to be adopted.
+      if (isSent) {
+        incidents.forgetAcknowledgements(last);
+      }
     }
     last = round;
     lastRoundAt = now;
-    // Until then, the alerts that must be reopened may still be waiting to be adopted.
-    if (isSent) {
-      incidents.forgetAcknowledgements();
-    }
     // Alertmanager has not reported an end that it never got, or that was under any silence.
     resolved.forEach((name, end) -> {
       if ((isUnsent(end, now) || silenced.contains(name))

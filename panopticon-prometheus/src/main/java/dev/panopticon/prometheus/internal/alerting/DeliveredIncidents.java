@@ -1,7 +1,7 @@
 package dev.panopticon.prometheus.internal.alerting;
 
-import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Incident;
+import dev.panopticon.core.internal.incident.EndedAcknowledgements;
 import dev.panopticon.core.internal.incident.FoundAlert;
 import dev.panopticon.core.internal.incident.Incidents;
 import dev.panopticon.core.internal.incident.PagingOptions;
@@ -43,6 +43,9 @@ final class DeliveredIncidents {
 
   /** The components whose acknowledgement the latest round has exceeded. */
   private final Set<String> justExceeded = new HashSet<>();
+
+  /** The components whose acknowledgement has outlasted the latest round. */
+  private final Set<String> inEffect = new HashSet<>();
 
   private List<Incident> beforeRound = List.of();
   private List<Incident> incidents = List.of();
@@ -98,6 +101,7 @@ final class DeliveredIncidents {
   private void review(Collection<AcknowledgedFaults> given, Round round) {
     ended.retainAll(new HashSet<>(given));
     justExceeded.clear();
+    inEffect.clear();
     acknowledged.replaceAll((id, one) -> Acknowledged.ended(one.at()));
     Comparator<Acknowledged> strongest =
         Comparator.comparing(Acknowledged::covers).thenComparing(Acknowledged::at);
@@ -115,20 +119,20 @@ final class DeliveredIncidents {
       one.components().forEach(id -> acknowledged.merge(id, now, BinaryOperator.maxBy(strongest)));
       if (isExceeded || one.isOverIn(round)) {
         ended.add(one);
+      } else {
+        inEffect.addAll(one.components());
       }
     }
   }
 
-  /** Forgets the acknowledgements of components without an outage, unless they are passed again. */
-  void forgetAcknowledgements() {
-    Set<String> open = new HashSet<>();
-    for (Incident incident : incidents) {
-      incident.alerts().forEach(alert -> open.add(alert.component()));
-      incident.failures().stream()
-          .filter(Failure::lasts)
-          .forEach(one -> open.add(one.place().component()));
+  /** Forgets the acknowledgements that had ended by a round, and no longer mattered in it. */
+  void forgetAcknowledgements(Round round) {
+    if (!acknowledged.isEmpty()) {
+      Set<String> kept = EndedAcknowledgements.componentsToRemember(incidents, round.status());
+      acknowledged
+          .entrySet()
+          .removeIf(one -> !kept.contains(one.getKey()) && !inEffect.contains(one.getKey()));
     }
-    acknowledged.keySet().retainAll(open);
   }
 
   /** Has the next alert of a component notify, although Alertmanager has not reported an end. */

@@ -1,6 +1,7 @@
 package dev.panopticon.samples.statuspage.archive;
 
 import dev.panopticon.core.cluster.ClusterStatus;
+import dev.panopticon.core.internal.incident.EndedAcknowledgements;
 import dev.panopticon.core.watch.AcknowledgedFaults;
 import dev.panopticon.core.watch.Round;
 import dev.panopticon.samples.statuspage.archive.AcknowledgementTable.Entry;
@@ -28,8 +29,8 @@ public final class AcknowledgementRepository {
   /** For this long after an acknowledgement, rounds from before it may still be in a queue. */
   private static final Duration QUEUED = Duration.ofMinutes(1);
 
-  /** Limits how long an exceeded acknowledgement is kept if its faults are never seen to end. */
-  private static final Duration KEEPS_EXCEEDED = Duration.ofDays(7);
+  /** Limits how long an ended acknowledgement is kept if its components never recover. */
+  private static final Duration KEEPS_ENDED = Duration.ofDays(7);
 
   private final Database database;
   private final AcknowledgementTable table;
@@ -38,11 +39,11 @@ public final class AcknowledgementRepository {
   private final Map<Long, Entry> entries = new LinkedHashMap<>();
 
   /**
-   * The acknowledgements that have ended before their faults, until their components recover. The
-   * page may stop before Alertmanager hears of that, and must then page after the next start. One
+   * The acknowledgements that have ended, for as long as a delivery remembers them too. The page
+   * may stop before Alertmanager hears of their end, and must then page after the next start. One
    * that goes on for its other components has its negated id here.
    */
-  private final Map<Long, AcknowledgedFaults> exceeded = new LinkedHashMap<>();
+  private final Map<Long, AcknowledgedFaults> remembered = new LinkedHashMap<>();
 
   /** The ids of those that the delivery may not know, because they ended between two rounds. */
   private final Set<Long> inherited = new HashSet<>();
@@ -95,7 +96,7 @@ public final class AcknowledgementRepository {
   void load() {
     if (!isLoaded) {
       put(table.read());
-      inherit(table.readExceeded());
+      inherit(table.readRemembered());
       isLoaded = true;
     }
   }
@@ -156,16 +157,12 @@ public final class AcknowledgementRepository {
    * fault that is worse or new leaves its acknowledgement.
    *
    * @return what was acknowledged before this round. After a start, it includes once each
-   *     acknowledgement that has ended before its faults
+   *     acknowledgement that has ended and is still remembered
    */
   public synchronized List<AcknowledgedFaults> review(Round round, Instant now) {
-    ClusterStatus status = round.status();
-
     List<AcknowledgedFaults> before = new ArrayList<>();
-    exceeded
-        .values()
-        .removeIf(one -> one.isOver(status) || one.at().plus(KEEPS_EXCEEDED).isBefore(status.at()));
-    exceeded.forEach((id, one) -> {
+    forgetSettled(round);
+    remembered.forEach((id, one) -> {
       // A delivery that knows it would otherwise hear of its end one round after Alertmanager.
       if (inherited.remove(id) && !reviewed.contains(one)) {
         before.add(one);
@@ -190,17 +187,29 @@ public final class AcknowledgementRepository {
         before.add(faults);
       }
       Entry known = entry.with(faults);
-      if (faults.exceededIn(round).isEmpty() && !given.isExpired(now)) {
-        return faults.isOverIn(round) ? known.ended(now, "") : known;
+      boolean isExceeded = !faults.exceededIn(round).isEmpty();
+      if (!isExceeded && !given.isExpired(now) && !faults.isOverIn(round)) {
+        return known;
       }
       Optional<AcknowledgedFaults> rest =
-          unexceeded(faults, round).filter(any -> !given.isExpired(now));
+          unexceeded(faults, round).filter(any -> isExceeded && !given.isExpired(now));
       rest.ifPresent(before::add);
-      exceeded.put(rest.isPresent() ? -entry.id() : entry.id(), faults);
+      remembered.put(rest.isPresent() ? -entry.id() : entry.id(), faults);
       return rest.map(known::with).orElseGet(() -> known.ended(now, ""));
     });
+    forgetSettled(round); // also those that have just ended
     reviewed = List.copyOf(before);
     return before;
+  }
+
+  private void forgetSettled(Round round) {
+    if (!remembered.isEmpty()) {
+      ClusterStatus status = round.status();
+      Set<String> kept =
+          EndedAcknowledgements.componentsToRemember(round.state().incidents(), status);
+      remembered.values().removeIf(one -> Collections.disjoint(kept, one.components()));
+      remembered.values().removeIf(one -> one.at().plus(KEEPS_ENDED).isBefore(status.at()));
+    }
   }
 
   private boolean isRenewed(Acknowledgement old, Instant now) {
@@ -238,7 +247,7 @@ public final class AcknowledgementRepository {
 
   /** Returns whether Alertmanager may still have a silence of an earlier run. */
   public synchronized boolean mayHaveSilences() {
-    return !isLoaded || !entries.isEmpty() || !exceeded.isEmpty();
+    return !isLoaded || !entries.isEmpty() || !remembered.isEmpty();
   }
 
   /** Returns all acknowledgements, the oldest first. */
@@ -267,14 +276,14 @@ public final class AcknowledgementRepository {
     load();
     List<Entry> saved = snapshot();
     table.replaceAll(saved, now);
-    table.replaceExceeded(exceeded());
+    table.replaceRemembered(remembered());
     return () -> forgetEnded(saved);
   }
 
   private synchronized void takeBack(List<Entry> ended) {
     put(ended);
     ended.forEach(entry -> inherited.add(entry.id()));
-    ended.forEach(entry -> entry.faults().ifPresent(faults -> exceeded.put(entry.id(), faults)));
+    ended.forEach(entry -> entry.faults().ifPresent(faults -> remembered.put(entry.id(), faults)));
   }
 
   private synchronized void forgetEnded(List<Entry> saved) {
@@ -282,12 +291,12 @@ public final class AcknowledgementRepository {
   }
 
   private synchronized void inherit(Map<Long, AcknowledgedFaults> stored) {
-    exceeded.putAll(stored);
+    remembered.putAll(stored);
     inherited.addAll(stored.keySet());
   }
 
-  private synchronized Map<Long, AcknowledgedFaults> exceeded() {
-    return Map.copyOf(exceeded);
+  private synchronized Map<Long, AcknowledgedFaults> remembered() {
+    return Map.copyOf(remembered);
   }
 
   private synchronized void put(List<Entry> changed) {

@@ -112,8 +112,8 @@ final class AcknowledgementTable {
                 row.getString(8)));
   }
 
-  /** Returns the faults of the acknowledgements that were exceeded, by their ids. */
-  Map<Long, AcknowledgedFaults> readExceeded() {
+  /** Returns the faults of the acknowledgements that have ended, by their ids. */
+  Map<Long, AcknowledgedFaults> readRemembered() {
     return database
         .read(
             "select acknowledgement, faults" + WITHOUT_ACKNOWLEDGEMENT,
@@ -122,11 +122,11 @@ final class AcknowledgementTable {
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
-  /** Keeps the faults of exactly these exceeded acknowledgements; part of a transaction. */
-  void replaceExceeded(Map<Long, AcknowledgedFaults> exceeded) throws SQLException {
-    if (!exceeded.equals(readExceeded())) {
+  /** Keeps the faults of exactly these ended acknowledgements; part of a transaction. */
+  void replaceRemembered(Map<Long, AcknowledgedFaults> ended) throws SQLException {
+    if (!ended.equals(readRemembered())) {
       database.update("delete" + WITHOUT_ACKNOWLEDGEMENT);
-      for (Map.Entry<Long, AcknowledgedFaults> one : exceeded.entrySet()) {
+      for (Map.Entry<Long, AcknowledgedFaults> one : ended.entrySet()) {
         write(one.getKey(), one.getValue());
       }
     }

@@ -92,6 +92,10 @@ class PagerSimulationTest {
           before an acknowledgement is taken back | lose node2, wait, wait, acknowledge host, %swait, take-back
           as an outage that ended an acknowledgement improves | lose node3, settle, acknowledge web, lose node1, settle, return node1, %swait
           as one of two lost nodes returns | lose node2, lose node1, later, return node1, %swait
+          after an acknowledgement ran out without a failure | fail db node2, settle, acknowledge web, settle, wait, fail proxy search, settle, lose node2, flap proxy search, %swait
+          after an acknowledged symptom has recovered | disk full, wait, wait, disk low, acknowledge web, wait, wait, fail cache node1, %swait, lose node2
+          between an acknowledged repair and a warning | lose node1, settle, disk low, repair db node1, acknowledge db, wait, %swait
+          as a maintenance excuses a fault that was acknowledged | lose node2, settle, acknowledge web, settle, disk low, settle, wait, wait, wait, wait, maintain node2, %swait, end-maintenance
           """)
   void restart_atARareMoment_changesNoNotification(String name, String story) {
     assertThat(received(List.of(story.formatted("restart, ").split(", ", -1))))
@@ -249,6 +253,7 @@ class PagerSimulationTest {
           a warning becomes an outage of another team | fail web node1, wait, rules cut-off, wait, rules whole, settle, release bad
           an address returns after an unsaved repair | fail probe login, wait, wait, repair probe login, writes fail, wait, page down, fail probe login, later, wait, wait
           a second restart finds two groups of one check | writes fail, fail probe blog, settle, fail probe login, page down, later, writes work, page up, settle, page down
+          a warning begins as an acknowledged fault ends | lose node1, settle, disk low, repair db node1, acknowledge db
           """)
   void rareSequence_keepsTheRule(String name, String events) {
     List<Routing> routings =
