@@ -39,25 +39,21 @@ public final class SentLabels {
   /** Returns the incidents of the tracker with the alerts under which their failures were sent. */
   public List<Incident> applyTo(List<Incident> tracked, Instant at) {
     Set<Alert> saved = new HashSet<>();
+    List<TrackedIncident> all = new ArrayList<>();
     for (Incident incident : tracked) {
-      incident.alerts().forEach(own -> sentFor(incident, own).ifPresent(saved::add));
-    }
-    List<TrackedIncident> copies = new ArrayList<>();
-    tracked.forEach(one -> copies.add(new TrackedIncident(one, at)));
-    List<Incident> labelled = new ArrayList<>();
-    for (int i = 0; i < tracked.size(); i++) {
-      Incident incident = tracked.get(i);
-      TrackedIncident copy = copies.get(i);
+      TrackedIncident copy = new TrackedIncident(incident, at);
       for (Alert own : incident.alerts()) {
-        sentFor(incident, own).ifPresent(sent -> copy.put(relabelled(own, sent)));
+        Optional<Alert> sent = sentFor(incident, own);
+        sent.ifPresent(saved::add);
+        sent.ifPresent(one -> copy.put(relabelled(own, one)));
       }
-      boolean isSplit = splitOffOtherGroups(copy, saved, copies);
-      addAlertsOfCovered(copy, saved);
-      boolean isSame = !isSplit && List.copyOf(copy.alerts.values()).equals(incident.alerts());
-      labelled.add(isSame ? incident : copy.toIncident());
+      all.add(copy);
     }
-    copies.stream().skip(tracked.size()).map(TrackedIncident::toIncident).forEach(labelled::add);
-    return labelled;
+    for (TrackedIncident incident : List.copyOf(all)) {
+      splitOffOtherGroups(incident, saved, all);
+      addAlertsOfCovered(incident, saved);
+    }
+    return all.stream().map(TrackedIncident::toIncident).toList();
   }
 
   /**
@@ -65,9 +61,8 @@ public final class SentLabels {
    * several groups. Each further group gets an incident, so that the next run can resolve it.
    *
    * @param all the incidents, to which the new ones are added
-   * @return whether any failure was moved
    */
-  private boolean splitOffOtherGroups(
+  private void splitOffOtherGroups(
       TrackedIncident incident, Set<Alert> saved, List<TrackedIncident> all) {
     Map<Alert, List<TrackedFailure>> others = new LinkedHashMap<>();
     for (TrackedFailure failure : incident.lasting().filter(TrackedFailure::isAnnounced).toList()) {
@@ -90,7 +85,6 @@ public final class SentLabels {
       failures.forEach(failure -> failure.moveTo(part));
       saved.add(sent);
     });
-    return !others.isEmpty();
   }
 
   private Optional<Alert> sentFor(Incident tracked, Alert own) {
