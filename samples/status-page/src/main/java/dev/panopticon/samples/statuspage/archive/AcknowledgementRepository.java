@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * The acknowledgements that are in effect. Thread-safe.
@@ -165,7 +166,7 @@ public final class AcknowledgementRepository {
     remembered.forEach((id, one) -> {
       // A delivery that knows it would otherwise hear of its end one round after Alertmanager.
       if (inherited.remove(id) && !reviewed.contains(one)) {
-        before.add(one);
+        before.add(coveringNothing(one.at(), one.components()));
       }
     });
     change(entry -> {
@@ -182,9 +183,11 @@ public final class AcknowledgementRepository {
       if (isEarlierRound) {
         return entry;
       }
-      // The delivery must hear of an expired one once, so that it pages after a restart too.
-      if (!given.isExpired(now) || !(reviewed.contains(faults) || isRenewed(given, now))) {
+      if (!given.isExpired(now)) {
         before.add(faults);
+      } else if (!reviewed.contains(faults) && !isRenewed(given, now)) {
+        // The delivery must hear of an expired one once, so that it pages after a restart too.
+        before.add(coveringNothing(faults.at(), faults.components()));
       }
       Entry known = entry.with(faults);
       boolean isExceeded = !faults.exceededIn(round).isEmpty();
@@ -197,19 +200,41 @@ public final class AcknowledgementRepository {
       remembered.put(rest.isPresent() ? -entry.id() : entry.id(), faults);
       return rest.map(known::with).orElseGet(() -> known.ended(now, ""));
     });
-    forgetSettled(round); // also those that have just ended
+    forgetSettledComponents(round); // also of those that have just ended
     reviewed = List.copyOf(before);
     return before;
   }
 
   private void forgetSettled(Round round) {
     if (!remembered.isEmpty()) {
-      ClusterStatus status = round.status();
-      Set<String> kept =
-          EndedAcknowledgements.componentsToRemember(round.state().incidents(), status);
+      Set<String> kept = componentsToRemember(round);
+      Instant oldest = round.status().at().minus(KEEPS_ENDED);
       remembered.values().removeIf(one -> Collections.disjoint(kept, one.components()));
-      remembered.values().removeIf(one -> one.at().plus(KEEPS_ENDED).isBefore(status.at()));
+      remembered.values().removeIf(one -> one.at().isBefore(oldest));
     }
+  }
+
+  /** Forgets each component on its own, as a delivery does, while the others may still fail. */
+  private void forgetSettledComponents(Round round) {
+    forgetSettled(round);
+    remembered.replaceAll((id, one) -> {
+      List<String> rest = new ArrayList<>(one.components());
+      return rest.retainAll(componentsToRemember(round)) ? coveringNothing(one.at(), rest) : one;
+    });
+  }
+
+  /**
+   * Returns an ended acknowledgement. It covers no fault, so whatever still fails pages at once.
+   */
+  private static AcknowledgedFaults coveringNothing(Instant at, List<String> components) {
+    return AcknowledgedFaults.parse(
+        components.stream()
+            .map(id -> id + ",healthy,0")
+            .collect(Collectors.joining(" ", at + " ", "")));
+  }
+
+  private static Set<String> componentsToRemember(Round round) {
+    return EndedAcknowledgements.componentsToRemember(round.state().incidents(), round.status());
   }
 
   private boolean isRenewed(Acknowledgement old, Instant now) {

@@ -96,6 +96,10 @@ class PagerSimulationTest {
           after an acknowledged symptom has recovered | disk full, wait, wait, disk low, acknowledge web, wait, wait, fail cache node1, %swait, lose node2
           between an acknowledged repair and a warning | lose node1, settle, disk low, repair db node1, acknowledge db, wait, %swait
           as a maintenance excuses a fault that was acknowledged | lose node2, settle, acknowledge web, settle, disk low, settle, wait, wait, wait, wait, maintain node2, %swait, end-maintenance
+          after one of several acknowledged components has recovered | lose node1, settle, acknowledge host, wait, repair cache node1, settle, take-back, settle, %sfail cache node1, wait
+          after that component has failed again | lose node1, settle, acknowledge host, wait, repair cache node1, settle, take-back, settle, fail cache node1, wait, wait, %swait
+          as it fails again with the end of the acknowledgement | lose node1, settle, acknowledge host, wait, repair cache node1, settle, take-back, fail cache node1, %swait, wait
+          as an acknowledgement runs out just before an outage | lose node3, settle, acknowledge db, settle, release bad, settle, wait, wait, lose node1, repair cache node1, %swait
           """)
   void restart_atARareMoment_changesNoNotification(String name, String story) {
     assertThat(received(List.of(story.formatted("restart, ").split(", ", -1))))
