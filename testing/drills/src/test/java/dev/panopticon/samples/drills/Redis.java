@@ -18,6 +18,10 @@ import java.util.stream.Stream;
  * master that the sentinels name takes a write.
  */
 final class Redis implements TestedSystem {
+  /**
+   * A sentinel that starts over ten seconds after the master died takes all replicas for outdated.
+   * Elections then repeat, after twice the failover timeout, until another sentinel wins.
+   */
   private static final String SENTINEL =
       """
       port %d
@@ -25,7 +29,7 @@ final class Redis implements TestedSystem {
       dir %s
       sentinel monitor drill 127.0.0.1 %d 2
       sentinel down-after-milliseconds drill 1000
-      sentinel failover-timeout drill 5000
+      sentinel failover-timeout drill 3000
       """;
 
   /** The time for client retries: a second until a master counts as down, and the election. */
