@@ -5,6 +5,7 @@ import dev.panopticon.core.check.HoldTimes;
 import dev.panopticon.core.check.VoterStatus;
 import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.internal.traffic.Window;
+import dev.panopticon.core.rating.Rating;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -151,11 +152,30 @@ final class Timing {
   }
 
   /**
-   * Returns how long a check may keep failing after its cause has ended: the shortest range in its
-   * queries plus its hold time, but at most {@code together}. With few requests, a longer range
-   * counts.
+   * Returns how long a check may keep failing after its cause has ended, which is at most {@code
+   * together}. A check that only lacks the samples of instances that are still down gets no more
+   * time than the check which shows that they are down.
+   *
+   * @param siblings the checks of the same component
    */
-  static Duration aftermath(CheckStatus status, Duration together) {
+  static Duration aftermath(CheckStatus status, List<CheckStatus> siblings, Duration together) {
+    return siblings.stream()
+        .filter(other -> accountsForSilence(other, status))
+        .map(Timing::rangeAndHoldTime)
+        .reduce(min(rangeAndHoldTime(status), together), Timing::min);
+  }
+
+  private static boolean accountsForSilence(CheckStatus liveness, CheckStatus status) {
+    Rating rating = status.measured().rating();
+    return Signs.isLiveness(liveness.check())
+        && Signs.provesFault(liveness.measured())
+        && !rating.isWorseThan(liveness.rating())
+        && !rating.isWorseThan(liveness.measured().rating())
+        && !Signs.provesFault(status.measured());
+  }
+
+  /** The shortest range in the queries counts, or a longer one if there are few requests. */
+  private static Duration rangeAndHoldTime(CheckStatus status) {
     Duration range =
         status.voters().stream()
             .filter(voter -> !voter.rating().isHealthy())
@@ -165,6 +185,10 @@ final class Timing {
                 BinaryOperator.maxBy(Comparator.naturalOrder()));
     HoldTimes times = status.check().holdTimes();
     Duration hold = times.worse().compareTo(times.better()) > 0 ? times.worse() : times.better();
-    return range.plus(hold).compareTo(together) < 0 ? range.plus(hold) : together;
+    return range.plus(hold);
+  }
+
+  private static Duration min(Duration one, Duration other) {
+    return one.compareTo(other) < 0 ? one : other;
   }
 }

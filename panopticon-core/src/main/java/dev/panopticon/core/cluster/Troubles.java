@@ -239,13 +239,16 @@ final class Troubles {
     if (history == null || check == null || !Signs.isOwn(check.measured())) {
       return Stream.empty();
     }
+    List<CheckStatus> siblings = checks(fault.component().id());
     List<Trouble> found = new ArrayList<>();
     for (Fault.Cause cause : history.causes()) {
       Instant end = cause.ended().orElse(snapshot.at());
       if (hasEnded(cause)
           && !(cause.isGuess() && changes.followsOwnRelease(fault))
           && (check.measured().rating().isHealthy()
-              || snapshot.at().isBefore(end.plus(Timing.aftermath(check, cluster.together()))))) {
+              || snapshot
+                  .at()
+                  .isBefore(end.plus(Timing.aftermath(check, siblings, cluster.together()))))) {
         Fault.Cause ended = cause.with(false, Optional.of(end));
         Component repaired = cluster.component(cause.component()).orElseThrow();
         Trouble trouble =
