@@ -162,7 +162,9 @@ public final class AcknowledgementRepository {
    */
   public synchronized List<AcknowledgedFaults> review(Round round, Instant now) {
     List<AcknowledgedFaults> before = new ArrayList<>();
-    forgetSettled(round);
+    Set<String> unsettled =
+        EndedAcknowledgements.componentsToRemember(round.state().incidents(), round.status());
+    forgetSettled(unsettled, round);
     remembered.forEach((id, one) -> {
       // A delivery that knows it would otherwise hear of its end one round after Alertmanager.
       if (inherited.remove(id) && !reviewed.contains(one)) {
@@ -200,27 +202,22 @@ public final class AcknowledgementRepository {
       remembered.put(rest.isPresent() ? -entry.id() : entry.id(), faults);
       return rest.map(known::with).orElseGet(() -> known.ended(now, ""));
     });
-    forgetSettledComponents(round); // also of those that have just ended
+    forgetSettled(unsettled, round); // also those that have just ended
+    remembered.replaceAll((id, one) -> limitedTo(unsettled, one));
     reviewed = List.copyOf(before);
     return before;
   }
 
-  private void forgetSettled(Round round) {
-    if (!remembered.isEmpty()) {
-      Set<String> kept = componentsToRemember(round);
-      Instant oldest = round.status().at().minus(KEEPS_ENDED);
-      remembered.values().removeIf(one -> Collections.disjoint(kept, one.components()));
-      remembered.values().removeIf(one -> one.at().isBefore(oldest));
-    }
+  private void forgetSettled(Set<String> unsettled, Round round) {
+    Instant oldest = round.status().at().minus(KEEPS_ENDED);
+    remembered.values().removeIf(one -> Collections.disjoint(unsettled, one.components()));
+    remembered.values().removeIf(one -> one.at().isBefore(oldest));
   }
 
   /** Forgets each component on its own, as a delivery does, while the others may still fail. */
-  private void forgetSettledComponents(Round round) {
-    forgetSettled(round);
-    remembered.replaceAll((id, one) -> {
-      List<String> rest = new ArrayList<>(one.components());
-      return rest.retainAll(componentsToRemember(round)) ? coveringNothing(one.at(), rest) : one;
-    });
+  private static AcknowledgedFaults limitedTo(Set<String> unsettled, AcknowledgedFaults ended) {
+    List<String> rest = new ArrayList<>(ended.components());
+    return rest.retainAll(unsettled) ? coveringNothing(ended.at(), rest) : ended;
   }
 
   /**
@@ -231,10 +228,6 @@ public final class AcknowledgementRepository {
         components.stream()
             .map(id -> id + ",healthy,0")
             .collect(Collectors.joining(" ", at + " ", "")));
-  }
-
-  private static Set<String> componentsToRemember(Round round) {
-    return EndedAcknowledgements.componentsToRemember(round.state().incidents(), round.status());
   }
 
   private boolean isRenewed(Acknowledgement old, Instant now) {
