@@ -230,6 +230,9 @@ public final class ActiveAlerts {
             .filter(alert -> !isSent || !resolved.containsKey(alert.name()))
             .filter(alert -> !isSent || !firing.containsKey(alert.name()))
             .toList();
+    if (!isSent) {
+      firing.replaceAll((name, own) -> IncidentAlerts.withStartOfReplaced(own, adopted));
+    }
     takeOver(adopted, found, round, machineTime);
   }
 

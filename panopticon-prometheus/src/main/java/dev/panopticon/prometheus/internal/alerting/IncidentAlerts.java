@@ -77,6 +77,20 @@ final class IncidentAlerts {
   }
 
   /**
+   * Gives an alert of the first rounds the start that it would have had if the alerts of the
+   * earlier run had been known by then.
+   */
+  static Alert withStartOfReplaced(Alert unsent, List<Alert> earlier) {
+    return earlier.stream()
+        .filter(one -> one.name().group().equals(unsent.name().group()))
+        .filter(one -> one.name().component().equals(unsent.name().component()))
+        .filter(one -> mustKeepStart(one.name(), unsent.name()))
+        .findFirst()
+        .map(one -> unsent.startedAt(one.startsAt()))
+        .orElse(unsent);
+  }
+
+  /**
    * A milder alert, or one for another team, may go to another receiver. With a new start, {@code
    * group_wait} would let it arrive after the end of the alert that it replaces.
    */

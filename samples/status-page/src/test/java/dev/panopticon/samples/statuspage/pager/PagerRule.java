@@ -26,8 +26,8 @@ import java.util.function.Predicate;
  *   <li>A worse severity, a total failure and the end of flapping each page again.
  *   <li>Only a person mutes. When that ends, what still fails pages.
  *   <li>An alert stays in its group while its failure lasts or cannot be seen.
- *   <li>A restart changes nothing, which {@link PagerSimulationTest} checks by comparing two runs.
- *       {@link PairSimulationTest} has the second replica.
+ *   <li>A restart changes nothing, which {@link RestartSimulationTest} checks by comparing two
+ *       runs. {@link PairSimulationTest} has the second replica.
  *   <li>A team gets at most two incidents and one shared one in five minutes. A shared one takes no
  *       outage after that time ({@link StormRule}).
  *   <li>The restart of a service whose own requests all fail opens no incident and ends no

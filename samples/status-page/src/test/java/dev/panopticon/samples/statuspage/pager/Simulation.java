@@ -95,6 +95,14 @@ final class Simulation {
     }
   }
 
+  /** Plays the events on the site, and returns the notifications in a form that can be compared. */
+  static List<String> received(List<String> events) {
+    Simulation simulation =
+        new Simulation(Shop.Rules.SITE, Routing.DOCUMENTED, UnaryOperator.identity());
+    simulation.play(events);
+    return simulation.notifications.stream().map(one -> one.group() + " " + one).sorted().toList();
+  }
+
   List<Notification> notifications() {
     return notifications;
   }
