@@ -5,6 +5,7 @@ import dev.panopticon.core.rating.Rating;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -58,5 +59,20 @@ record Acknowledgements(Observation round, List<TrackedIncident> incidents) {
         && since(incident, failure.component())
             .filter(at -> Recurrence.isExpected(failure.toFailure(), at, round.at))
             .isPresent();
+  }
+
+  /**
+   * Returns whether a person expects an ended failure to return. They do not if it had already
+   * ended when they acknowledged the lasting outage of another target.
+   *
+   * @param ofCheck the failures of the same check
+   */
+  boolean expectsReturn(TrackedFailure ended, List<TrackedFailure> ofCheck) {
+    TrackedIncident incident = Objects.requireNonNull(ended.incident);
+    return expects(ended, incident)
+        && (since(incident, ended.component()).orElseThrow().isBefore(ended.changedAt)
+            || ofCheck.stream()
+                .filter(one -> one.lasts() && one.isCritical())
+                .allMatch(one -> expects(one, incident)));
   }
 }

@@ -119,7 +119,7 @@ record NewFailures(
     if (hasSameCause
         && last.isAnnounced()
         && !new Worsening(round, acknowledgements).isWorseThanBefore(failure)
-        && acknowledgements.expects(last, Objects.requireNonNull(last.incident))) {
+        && acknowledgements.expectsReturn(last, byCheck.at(failure.place))) {
       continueAlert(last, failure);
     }
     last.history = History.NONE;

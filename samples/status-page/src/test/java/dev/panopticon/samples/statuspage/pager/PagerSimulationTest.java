@@ -192,6 +192,7 @@ class PagerSimulationTest {
           an address returns after an unsaved repair | fail probe login, wait, wait, repair probe login, writes fail, wait, page down, fail probe login, later, wait, wait
           a second restart finds two groups of one check | writes fail, fail probe blog, settle, fail probe login, page down, later, writes work, page up, settle, page down
           a warning begins as an acknowledged fault ends | lose node1, settle, disk low, repair db node1, acknowledge db
+          an address returns that the person never saw fail | fail probe blog, fail probe login, settle, repair probe login, settle, fail probe login, settle, repair probe login, later, later, acknowledge probe, wait, fail probe login
           """)
   void rareSequence_keepsTheRule(String name, String events) {
     List<Routing> routings =
@@ -217,6 +218,26 @@ class PagerSimulationTest {
       })
   void workOnAFault_keepsTheRule(String events) {
     assertThat(play(Rules.SITE, Routing.DOCUMENTED, List.of(events.split(", ", -1)))).isEmpty();
+  }
+
+  @ParameterizedTest(name = "acknowledged {0}")
+  @CsvSource({
+    "while it fails,     'acknowledge probe, repair probe login',       false",
+    "after it has ended, 'repair probe login, wait, acknowledge probe', true",
+  })
+  void addressThatComesAndGoes_besideALastingOutage_isExpectedOnlyIfItWasSeen(
+      String name, String acknowledgement, boolean opensIncident) {
+    String events =
+        "fail probe blog, "
+            + "fail probe login, settle, repair probe login, settle, ".repeat(2)
+            + "fail probe login, settle, "
+            + acknowledgement
+            + ", wait".repeat(10)
+            + ", fail probe login";
+
+    List<String> received = Simulation.received(List.of(events.split(", ", -1)));
+
+    assertThat(received.stream().anyMatch(one -> one.contains("probe/2"))).isEqualTo(opensIncident);
   }
 
   @Test
