@@ -60,17 +60,21 @@ record Notices(
             .anyMatch(one -> one.rating() == Rating.UNKNOWN && one.freshFault() == Rating.CRITICAL);
   }
 
-  /** While nodes return, their check may pass through a warning before its page is resolved. */
+  /**
+   * While nodes return, their check may pass through a warning before its page is resolved. One
+   * that goes on although they pass the check is about other instances.
+   */
   private boolean followsLostNodes(TrackedFailure failure) {
+    Duration recovery = round.recoverFor(failure.place).plus(Times.IDLE);
     return failure.severity == Rating.WARNING
         && failure.place.nodes().isEmpty()
         && incidents.stream()
             .flatMap(TrackedIncident::lasting)
             .filter(one -> one.isCritical() && one.isAnnounced() && one.isAt(failure.place))
             .filter(one -> !one.place.nodes().isEmpty())
-            .map(one -> Duration.between(one.passingSince(round), failure.since))
-            .anyMatch(
-                after -> after.compareTo(round.recoverFor(failure.place).plus(Times.IDLE)) <= 0);
+            .filter(
+                one -> round.isWithin(recovery, failure.since) || !blame.areNodesBack(one.place))
+            .anyMatch(one -> !failure.since.isAfter(one.passingSince(round).plus(recovery)));
   }
 
   /**

@@ -193,6 +193,7 @@ class PagerSimulationTest {
           a second restart finds two groups of one check | writes fail, fail probe blog, settle, fail probe login, page down, later, writes work, page up, settle, page down
           a warning begins as an acknowledged fault ends | lose node1, settle, disk low, repair db node1, acknowledge db
           an address returns that the person never saw fail | fail probe blog, fail probe login, settle, repair probe login, settle, fail probe login, settle, repair probe login, later, later, acknowledge probe, wait, fail probe login
+          a machine fails as two others return      | lose node2, lose node3, wait, fail proxy search, wait, return node2, fail host node1, return node3, wait, later
           """)
   void rareSequence_keepsTheRule(String name, String events) {
     List<Routing> routings =
