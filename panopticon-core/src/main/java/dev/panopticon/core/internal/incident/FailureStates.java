@@ -180,9 +180,10 @@ record FailureStates(Observation round, Blame blame, Acknowledgements acknowledg
         || !part.isAnnounced()
         || !part.hasAlert()
         || shown(part) == State.OVER
-        || hasWaitedLongEnough(part)) {
+        || part.passed(round.at).compareTo(Times.LINGER) >= 0) {
       return false;
     }
+    boolean hasWaited = hasWaitedByTheClock(part.place);
     boolean isCause = part.component().equals(incident.cause);
     for (TrackedFailure other : incident.failures) {
       State state = states.getOrDefault(other, State.OVER);
@@ -191,7 +192,10 @@ record FailureStates(Observation round, Blame blame, Acknowledgements acknowledg
               ? state != State.OVER
               : state == State.PASSING
                   && (other.state != State.PASSING || AlertEnds.isFading(other, round));
+      // A gap counts if the rest has outlasted it, and for a target as it does for its next outage.
+      boolean isTooLate = hasWaited && (state == State.FAILING || !part.place.target().isEmpty());
       if (goesOn
+          && !isTooLate
           && other.isAnnounced()
           && incident.severityOf(other.component()) == Rating.CRITICAL
           && (!isCause
@@ -203,14 +207,9 @@ record FailureStates(Observation round, Blame blame, Acknowledgements acknowledg
     return false;
   }
 
-  /** For a target, a gap counts too, as it does towards its next outage. */
-  private boolean hasWaitedLongEnough(TrackedFailure part) {
-    Place place = part.place;
-    return part.passed(round.at).compareTo(Times.LINGER) >= 0
-        || (!place.target().isEmpty()
-            && round.ratings.inEffect(place.component(), place.check()).isHealthy()
-            && !round.isWithin(
-                Times.LINGER, round.ratings.since(place.component(), place.check())));
+  private boolean hasWaitedByTheClock(Place place) {
+    return round.ratings.inEffect(place.component(), place.check()).isHealthy()
+        && !round.isWithin(Times.LINGER, round.ratings.since(place.component(), place.check()));
   }
 
   /** A rule that is merely missing shows no recovery, unlike one that was switched off. */
