@@ -80,15 +80,19 @@ record IncidentChoice(Observation round, Blame blame, List<TrackedIncident> inci
         .map(one -> one.incident);
   }
 
-  /** A new warning must not keep open an alert about nodes whose failures have all ended. */
+  /**
+   * A new warning that is not about lost nodes must not keep their alert open once they are back.
+   * It may only be a part of their outage.
+   */
   private boolean wouldNameReturnedNodes(TrackedFailure failure, TrackedIncident incident) {
     Alert alert = incident.alerts.get(failure.component());
     return alert != null
         && !alert.group().nodes().isEmpty()
         && failure.severity == Rating.WARNING
         && failure.place.nodes().isEmpty()
-        && incident.announced(failure.component()).stream()
-            .noneMatch(one -> round.shows(one) && !one.equals(failure));
+        && ((failure.isAnnounced() && alert.severity() == Rating.WARNING)
+            || incident.announced(failure.component()).stream()
+                .noneMatch(one -> round.shows(one) && !one.equals(failure)));
   }
 
   /** Symptoms often show before their cause, which then takes over their incident. */

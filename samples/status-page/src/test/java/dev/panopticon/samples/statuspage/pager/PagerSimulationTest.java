@@ -195,6 +195,7 @@ class PagerSimulationTest {
           an address returns that the person never saw fail | fail probe blog, fail probe login, settle, repair probe login, settle, fail probe login, settle, repair probe login, later, later, acknowledge probe, wait, fail probe login
           a machine fails as two others return      | lose node2, lose node3, wait, fail proxy search, wait, return node2, fail host node1, return node3, wait, later
           a gap while a repaired part waits         | fail proxy search, wait, disk full, wait, disk low, settle, prometheus down, settle, disk ok, settle
+          a warning outlasts that of a lost node    | fail db node2, wait, wait, repair db node2, acknowledge db, wait, lose node2, settle, disk low, settle, return node2
           """)
   void rareSequence_keepsTheRule(String name, String events) {
     List<Routing> routings =
