@@ -23,12 +23,18 @@ import java.util.stream.Stream;
  */
 public final class SentLabels {
   private final Map<Reported, Alert> byFailure = new HashMap<>();
+  private final Instant deliveredAt;
 
   /** The part of a failure that is the same for the tracker and the delivery. */
   private record Reported(Place place, Rating severity) {}
 
-  /** Reads the incidents of a delivery, which may be a round older than those of the tracker. */
-  public SentLabels(List<Incident> delivered) {
+  /**
+   * Reads the incidents of a delivery.
+   *
+   * @param deliveredAt the time of their round, which may be older than that of the tracker
+   */
+  public SentLabels(List<Incident> delivered, Instant deliveredAt) {
+    this.deliveredAt = deliveredAt;
     for (Incident incident : delivered) {
       for (Alert alert : incident.alerts()) {
         reported(incident, alert).forEach(failure -> byFailure.put(failure, alert));
@@ -118,10 +124,10 @@ public final class SentLabels {
         .map(one -> new Reported(one.place(), one.severity()));
   }
 
-  /** A page that the delivery has yet to send must not be lost. */
-  private static Alert relabelled(Alert own, Alert sent) {
+  /** A page from a round that the delivery has yet to get must not be lost. */
+  private Alert relabelled(Alert own, Alert sent) {
     Optional<Instant> reopened =
-        own.since().isAfter(sent.since()) ? own.reopened().or(sent::reopened) : sent.reopened();
+        own.since().isAfter(deliveredAt) ? own.reopened().or(sent::reopened) : sent.reopened();
     return new Alert(
         own.component(),
         own.severity(),

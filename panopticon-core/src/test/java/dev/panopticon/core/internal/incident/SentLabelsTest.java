@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The state can be saved before the delivery has seen its round. Times are in seconds. */
 class SentLabelsTest {
+  private static final Instant DELIVERED = Instant.ofEpochSecond(80);
   private static final Instant NOW = Instant.ofEpochSecond(100);
 
   @ParameterizedTest(name = "{0}")
@@ -30,12 +31,14 @@ class SentLabelsTest {
           # name                            | tracker: paged, reopened | delivery: the same | saved
           only the delivery has reopened it | 10 |    | 60 | 30 | 30
           both have, with different labels  | 60 | 60 | 60 | 30 | 30
+          it has chosen not to do so again  | 70 | 70 | 60 | 30 | 30
           the delivery has yet to reopen it | 90 | 90 | 10 |    | 90
           the same, for the second time     | 90 | 90 | 60 | 30 | 90
           """)
   void savedAlert_hasTheSentLabels_butLosesNoPage(
       String name, long paged, Long reopened, long sent, Long sentReopened, long expected) {
-    SentLabels labels = new SentLabels(List.of(outage("disk", "db/2", sent, sentReopened)));
+    SentLabels labels =
+        new SentLabels(List.of(outage("disk", "db/2", sent, sentReopened)), DELIVERED);
     List<Incident> tracked = List.of(outage("disk", "db", paged, reopened));
 
     Alert saved = labels.applyTo(tracked, NOW).getFirst().alerts().getFirst();
@@ -48,7 +51,9 @@ class SentLabelsTest {
   void outageThatTheDeliveryHasNotSeen_keepsItsOwnLabels() {
     List<Incident> unsent = List.of(outage("up", "db", 90, null));
 
-    assertThat(new SentLabels(List.of(outage("disk", "db/2", 10, 30L))).applyTo(unsent, NOW))
+    assertThat(
+            new SentLabels(List.of(outage("disk", "db/2", 10, 30L)), DELIVERED)
+                .applyTo(unsent, NOW))
         .isEqualTo(unsent);
   }
 
@@ -56,7 +61,7 @@ class SentLabelsTest {
   void alertOfACoveredFailure_isSaved() {
     List<Incident> sent = List.of(outage("disk", "db/2", 10, 30L));
 
-    assertThat(new SentLabels(sent).applyTo(List.of(withoutAlert(Notice.COVERED)), NOW))
+    assertThat(new SentLabels(sent, DELIVERED).applyTo(List.of(withoutAlert(Notice.COVERED)), NOW))
         .isEqualTo(sent);
   }
 
@@ -65,7 +70,9 @@ class SentLabelsTest {
   void failureThatHasYetToPage_getsNoAlert(Notice notice) {
     List<Incident> tracked = List.of(withoutAlert(notice));
 
-    assertThat(new SentLabels(List.of(outage("disk", "db/2", 10, 30L))).applyTo(tracked, NOW))
+    assertThat(
+            new SentLabels(List.of(outage("disk", "db/2", 10, 30L)), DELIVERED)
+                .applyTo(tracked, NOW))
         .isEqualTo(tracked);
   }
 
@@ -76,7 +83,8 @@ class SentLabelsTest {
     new TrackedFailure(other.failures().getFirst(), NOW).moveTo(sent);
     List<Incident> tracked = List.of(withoutAlert(Notice.COVERED), other);
 
-    assertThat(new SentLabels(List.of(sent.toIncident())).applyTo(tracked, NOW)).isEqualTo(tracked);
+    assertThat(new SentLabels(List.of(sent.toIncident()), DELIVERED).applyTo(tracked, NOW))
+        .isEqualTo(tracked);
   }
 
   private static Incident withoutAlert(Notice notice) {

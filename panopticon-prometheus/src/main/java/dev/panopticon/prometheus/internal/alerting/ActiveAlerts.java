@@ -251,7 +251,8 @@ public final class ActiveAlerts {
 
   /** Returns a state of the tracker with the labels under which its alerts are sent. */
   public synchronized TrackerState withSentLabels(TrackerState state) {
-    SentLabels sent = new SentLabels(incidents.all());
+    SentLabels sent =
+        new SentLabels(incidents.all(), last == null ? Instant.EPOCH : last.status().at());
     Instant at = state.at().orElse(Instant.EPOCH);
     return new TrackerState(
         state.cluster(),

@@ -4,6 +4,7 @@ import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.internal.incident.FoundAlert;
 import dev.panopticon.core.internal.incident.Incidents;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,16 +30,26 @@ record SavedIncidents(List<Incident> all) {
         && saved.stream().anyMatch(one -> listed.seenAt().isBefore(one.course().changedAt()));
   }
 
-  /** Alertmanager knows when a fault began. Only a saved state knows that it paged later. */
+  /**
+   * Alertmanager knows when a fault began. Only a saved state knows that it paged later. If the
+   * saved alert was reopened since, its time is that of a page which has yet to be sent.
+   */
   FoundAlert withTimeOfPage(Alert listed) {
     FoundAlert found = listed.asFound();
     return formOf(listed)
-        .filter(own -> own.since().isAfter(listed.startsAt()))
+        .filter(own -> own.since().isAfter(listed.startsAt()) && !isReopenedSince(own, listed))
         .map(own ->
             isSame(own, listed.name())
                 ? new FoundAlert(own, found.checks(), found.targets(), found.seenAt())
                 : listed.startedAt(own.since()).asFound())
         .orElse(found);
+  }
+
+  /** If the alert was sent again after that without the new label, only the tracker reopened it. */
+  private static boolean isReopenedSince(Incident.Alert saved, Alert listed) {
+    Instant label = listed.name().reopened().orElse(Instant.MIN);
+    return saved.reopened().filter(label::isBefore).isPresent()
+        && saved.since().toEpochMilli() > listed.seenAt().toEpochMilli();
   }
 
   /** Returns the saved form of an alert, which only a delivery may have reopened. */

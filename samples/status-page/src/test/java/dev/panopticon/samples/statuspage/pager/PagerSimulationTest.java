@@ -196,6 +196,7 @@ class PagerSimulationTest {
           a machine fails as two others return      | lose node2, lose node3, wait, fail proxy search, wait, return node2, fail host node1, return node3, wait, later
           a gap while a repaired part waits         | fail proxy search, wait, disk full, wait, disk low, settle, prometheus down, settle, disk ok, settle
           a warning outlasts that of a lost node    | fail db node2, wait, wait, repair db node2, acknowledge db, wait, lose node2, settle, disk low, settle, return node2
+          a second page is saved but not sent       | release flawed, later, release bad, alertmanager unreachable, wait, page down
           """)
   void rareSequence_keepsTheRule(String name, String events) {
     List<Routing> routings =

@@ -71,6 +71,7 @@ class RestartSimulationTest {
           as it fails again with the end of the acknowledgement | lose node1, settle, acknowledge host, wait, repair cache node1, settle, take-back, fail cache node1, %swait, wait
           as an acknowledgement runs out just before an outage | lose node3, settle, acknowledge db, settle, release bad, settle, wait, wait, lose node1, repair cache node1, %swait
           as a warning of another team becomes an outage | flap proxy search, fail web node2, wait, rules cut-off, wait, rules whole, release flawed, %swait, release bad
+          after only the tracker has reopened an alert | lose node1, lose node2, settle, acknowledge web, fail web node3, settle, %swait
           """)
   void restart_atARareMoment_changesNoNotification(String name, String story) {
     assertThat(Simulation.received(List.of(story.formatted("restart, ").split(", ", -1))))
