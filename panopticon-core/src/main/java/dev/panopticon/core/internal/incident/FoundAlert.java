@@ -50,9 +50,15 @@ public record FoundAlert(
     return targets.getOrDefault(place.check(), List.of(place.target())).contains(place.target());
   }
 
-  /** A warning lasts when its check turns critical, even if that happens on another node. */
+  /**
+   * A warning lasts when its check turns critical, even if that happens on another node. An alert
+   * that waits for its end names no check, but still stands for what is left of its outage.
+   */
   private boolean reportsWorse(TrackedFailure failure) {
-    Rating reported = checks.getOrDefault(failure.place.check(), Rating.HEALTHY);
+    Rating reported =
+        checks.isEmpty() && !failure.since.isAfter(alert.since())
+            ? alert.severity()
+            : checks.getOrDefault(failure.place.check(), Rating.HEALTHY);
     return reported.isWorseThan(failure.severity) && hasTargetOf(failure.place);
   }
 
@@ -161,10 +167,13 @@ public record FoundAlert(
 
   /**
    * A failure that this alert does not report is yet to be announced, unless it had only paused.
-   * One that is worse than this alert always is, or nothing would raise the alert again.
+   * One that is worse than this alert always is, or nothing would raise the alert again. An alert
+   * that names a check as a warning does not report its outage.
    */
   private void assign(TrackedFailure failure, TrackedIncident home) {
-    if (reports(failure.place) && !failure.severity.isWorseThan(alert.severity())) {
+    Rating named = checks.getOrDefault(failure.place.check(), alert.severity());
+    if (reports(failure.place)
+        && !failure.severity.isWorseThan(Rating.best(named, alert.severity()))) {
       failure.place =
           TrackedFailure.placeWith(failure.place, failure.place.target(), alert.group().nodes());
       failure.since = Times.min(failure.since, alert.since());

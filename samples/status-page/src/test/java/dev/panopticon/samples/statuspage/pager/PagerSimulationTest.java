@@ -197,6 +197,7 @@ class PagerSimulationTest {
           a gap while a repaired part waits         | fail proxy search, wait, disk full, wait, disk low, settle, prometheus down, settle, disk ok, settle
           a warning outlasts that of a lost node    | fail db node2, wait, wait, repair db node2, acknowledge db, wait, lose node2, settle, disk low, settle, return node2
           a second page is saved but not sent       | release flawed, later, release bad, alertmanager unreachable, wait, page down
+          a restart while an improved outage waits  | lose node1, lose node2, settle, acknowledge web, fail web node3, settle, return node1, wait, page down
           """)
   void rareSequence_keepsTheRule(String name, String events) {
     List<Routing> routings =

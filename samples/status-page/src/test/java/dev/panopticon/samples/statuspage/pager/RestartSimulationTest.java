@@ -72,6 +72,8 @@ class RestartSimulationTest {
           as an acknowledgement runs out just before an outage | lose node3, settle, acknowledge db, settle, release bad, settle, wait, wait, lose node1, repair cache node1, %swait
           as a warning of another team becomes an outage | flap proxy search, fail web node2, wait, rules cut-off, wait, rules whole, release flawed, %swait, release bad
           after only the tracker has reopened an alert | lose node1, lose node2, settle, acknowledge web, fail web node3, settle, %swait
+          while a covered outage is named as a warning | lose node3, wait, repair host node3, wait, lose node1, settle, %ssettle, repair db node1
+          as a warning becomes what may be a restart | release bad, lose node2, flap proxy search, fail web node3, wait, %swait, prometheus down, settle
           """)
   void restart_atARareMoment_changesNoNotification(String name, String story) {
     assertThat(Simulation.received(List.of(story.formatted("restart, ").split(", ", -1))))
