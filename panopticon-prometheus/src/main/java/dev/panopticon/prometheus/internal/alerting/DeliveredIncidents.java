@@ -199,7 +199,8 @@ final class DeliveredIncidents {
     }
     for (Alert alert : found) {
       if (!saved.wasOnlyWaiting(alert)) {
-        incidents = saved.withTimeOfPage(alert).addTo(incidents, isUnlisted, round.status().at());
+        incidents =
+            saved.withTimeOfPage(alert, round).addTo(incidents, isUnlisted, round.status().at());
       }
     }
     incidents = round.incidentsAfter(incidents, options());
@@ -219,7 +220,7 @@ final class DeliveredIncidents {
         saved = new SavedIncidents(waiting.addRepairTo(saved.all(), at));
         beforeRound = waiting.addRepairTo(beforeRound, at);
       } else if (own.isPresent()) {
-        beforeRound = saved.withTimeOfPage(alert).addTo(beforeRound, isUnlisted, at);
+        beforeRound = saved.withTimeOfPage(alert, round).addTo(beforeRound, isUnlisted, at);
       }
     }
     for (Alert alert : found) {

@@ -4,6 +4,7 @@ import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.internal.incident.FoundAlert;
 import dev.panopticon.core.internal.incident.Incidents;
+import dev.panopticon.core.watch.Round;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -31,13 +32,14 @@ record SavedIncidents(List<Incident> all) {
   }
 
   /**
-   * Alertmanager knows when a fault began. Only a saved state knows that it paged later. If the
-   * saved alert was reopened since, its time is that of a page which has yet to be sent.
+   * Alertmanager knows when a fault began. Only a saved state knows that it paged later. The time
+   * of a page that has yet to be sent does not apply to the listed alert.
    */
-  FoundAlert withTimeOfPage(Alert listed) {
+  FoundAlert withTimeOfPage(Alert listed, Round round) {
     FoundAlert found = listed.asFound();
     return formOf(listed)
-        .filter(own -> own.since().isAfter(listed.startsAt()) && !isReopenedSince(own, listed))
+        .filter(own -> own.since().isAfter(listed.startsAt()))
+        .filter(own -> !hasUnsentPage(own, listed) || hasRecovered(own, round))
         .map(own ->
             isSame(own, listed.name())
                 ? new FoundAlert(own, found.checks(), found.targets(), found.seenAt())
@@ -45,11 +47,19 @@ record SavedIncidents(List<Incident> all) {
         .orElse(found);
   }
 
-  /** If the alert was sent again after that without the new label, only the tracker reopened it. */
-  private static boolean isReopenedSince(Incident.Alert saved, Alert listed) {
+  /** Returns whether a saved alert was reopened after Alertmanager last heard of it. */
+  private static boolean hasUnsentPage(Incident.Alert saved, Alert listed) {
     Instant label = listed.name().reopened().orElse(Instant.MIN);
     return saved.reopened().filter(label::isBefore).isPresent()
         && saved.since().toEpochMilli() > listed.seenAt().toEpochMilli();
+  }
+
+  private static boolean hasRecovered(Incident.Alert saved, Round round) {
+    return round.state().incidents().stream()
+        .flatMap(incident -> incident.failures().stream())
+        .filter(one -> one.lasts() && one.place().component().equals(saved.component()))
+        .filter(one -> one.severity() == saved.severity())
+        .allMatch(Incidents::hasPaused);
   }
 
   /** Returns the saved form of an alert, which only a delivery may have reopened. */

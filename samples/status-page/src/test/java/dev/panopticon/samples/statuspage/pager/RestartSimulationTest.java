@@ -37,6 +37,18 @@ class RestartSimulationTest {
     }
   }
 
+  @Test
+  void unsentSecondPage_ofAnOutageThatEndsDuringTheStop_isDropped() {
+    String events =
+        "release flawed, settle, alertmanager unreachable, release bad, settle, page down, "
+            + "release good, alertmanager up, later, page up, settle";
+
+    assertThat(Simulation.received(List.of(events.split(", ", -1))))
+        .satisfiesExactly(
+            page -> assertThat(page).endsWith("FIRING: web critical"),
+            end -> assertThat(end).endsWith("RESOLVED: web critical (resolved)"));
+  }
+
   @ParameterizedTest(name = "{0}")
   @CsvSource(
       delimiter = '|',
