@@ -277,7 +277,8 @@ enum BlameRule {
    * An earlier cause has ended, but the range of the fault's query, plus its hold time, still
    * covers the outage. The cause remains a root cause for that long, and is marked as recovering.
    * It is a guess if it was one before, and then yields to a new version or configuration of the
-   * failing component. The missing samples of instances that stay down do not prolong this.
+   * failing component. If instances stay down, missing samples that are rated no worse than that do
+   * not prolong the time.
    */
   REPAIRED_CAUSE(
       Certainty.AS_BEFORE,

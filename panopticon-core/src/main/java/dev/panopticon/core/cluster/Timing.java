@@ -153,8 +153,8 @@ final class Timing {
 
   /**
    * Returns how long a check may keep failing after its cause has ended, which is at most {@code
-   * together}. A check that only lacks the samples of instances that are still down gets no more
-   * time than the check which shows that they are down.
+   * together}. A check that only lacks samples gets no more time than a check which shows that
+   * instances are down, and which is rated at least as badly.
    *
    * @param siblings the checks of the same component
    */

@@ -192,7 +192,8 @@ record FailureStates(Observation round, Blame blame, Acknowledgements acknowledg
               ? state != State.OVER
               : state == State.PASSING
                   && (other.state != State.PASSING || AlertEnds.isFading(other, round));
-      // A gap counts if the rest has outlasted it, and for a target as it does for its next outage.
+      // Time without answers counts as waiting if the rest still fails afterwards. For a target it
+      // always does, because its next outage would be a new failure by then.
       boolean isTooLate = hasWaited && (state == State.FAILING || !part.place.target().isEmpty());
       if (goesOn
           && !isTooLate

@@ -82,7 +82,7 @@ record IncidentChoice(Observation round, Blame blame, List<TrackedIncident> inci
 
   /**
    * A new warning that is not about lost nodes must not keep their alert open once they are back.
-   * It may only be a part of their outage.
+   * It may join that alert only while the alert is critical and their failures last.
    */
   private boolean wouldNameReturnedNodes(TrackedFailure failure, TrackedIncident incident) {
     Alert alert = incident.alerts.get(failure.component());
