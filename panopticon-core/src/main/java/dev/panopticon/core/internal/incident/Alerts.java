@@ -153,6 +153,8 @@ final class Alerts {
             .filter(one -> !one.group().service().isEmpty())
             .filter(one -> !isOfEarlierCause(one, incident))
             .filter(one -> mayShareGroup(failure, one, incident))
+            // A cause may return to its closing group, where a new target would look like the old.
+            .filter(one -> place.target().isEmpty() || !wouldHide(one.group().service(), failure))
             .max(Comparator.comparing(Alert::severity))
             .map(one -> one.group().service())
             .orElseGet(() ->
