@@ -124,6 +124,22 @@ public final class AcknowledgedFaults {
     throw new IllegalArgumentException(notParsed(text));
   }
 
+  /**
+   * Returns the faults of some of the components, as the person saw them. Use it to keep these
+   * silenced after another component has {@linkplain #exceededIn exceeded} the acknowledgement.
+   *
+   * @throws IllegalArgumentException if none of the given components was acknowledged
+   */
+  public AcknowledgedFaults only(Collection<String> components) {
+    Map<String, SeenComponent> kept = new LinkedHashMap<>(byId);
+    kept.keySet().retainAll(components);
+    if (kept.isEmpty()) {
+      throw new IllegalArgumentException(
+          "must include one of the components %s, was %s".formatted(components(), components));
+    }
+    return new AcknowledgedFaults(at, kept);
+  }
+
   /** Returns the same faults under other ids of their components. */
   AcknowledgedFaults renamed(UnaryOperator<String> newId) {
     Map<String, SeenComponent> renamed = new LinkedHashMap<>();

@@ -135,6 +135,17 @@ class AcknowledgedFaultsTest {
   }
 
   @Test
+  void only_keepsWhatWasSeenOfSomeComponents() {
+    String db = "2026-01-01T12:00:00Z db,critical,0 db/c,critical,1,n1";
+    AcknowledgedFaults faults = AcknowledgedFaults.parse(db + " web,warning,0,db web/c,warning,1");
+
+    assertThat(faults.only(List.of("db", "cache"))).hasToString(db);
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> faults.only(List.of("cache")))
+        .withMessage("must include one of the components [db, web], was [cache]");
+  }
+
+  @Test
   void parse_keepsAnyNameOfAnInstance() {
     String text = "2026-01-01T12:00:00Z db,warning,0 db/c,warning,2,,a%2C+b%0A";
 

@@ -254,7 +254,7 @@ public final class AcknowledgementRepository {
             .toList();
     return Optional.of(rest)
         .filter(ids -> !ids.isEmpty())
-        .map(ids -> AcknowledgedFaults.of(round, ids, faults.at()))
+        .map(faults::only)
         .filter(part -> !part.isExceededBy(status) && !part.isOver(status));
   }
 

@@ -198,6 +198,7 @@ class PagerSimulationTest {
           a warning outlasts that of a lost node    | fail db node2, wait, wait, repair db node2, acknowledge db, wait, lose node2, settle, disk low, settle, return node2
           a second page is saved but not sent       | release flawed, later, release bad, alertmanager unreachable, wait, page down
           a restart while an improved outage waits  | lose node1, lose node2, settle, acknowledge web, fail web node3, settle, return node1, wait, page down
+          an outage improves as its symptom gets another cause | fail cache node1, fail cache node2, wait, disk full, wait, acknowledge db, disk low
           a cause returns with another address      | release flawed, fail probe blog, settle, repair-all, wait, alertmanager stop, wait, fail probe login, wait, release flawed
           """)
   void rareSequence_keepsTheRule(String name, String events) {
