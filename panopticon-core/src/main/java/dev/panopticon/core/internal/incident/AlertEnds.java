@@ -64,6 +64,7 @@ record AlertEnds(Observation round, TrackedIncident incident) {
         && incident.announced(alert.component()).stream()
             .anyMatch(one -> one.isCritical() && round.isWithin(Times.LINGER, one.changedAt))
         && incident.alerts.values().stream()
+            .filter(other -> other.group().service().equals(alert.group().service()))
             .anyMatch(other -> other.severity() == Rating.CRITICAL && round.isSilenced(other));
   }
 

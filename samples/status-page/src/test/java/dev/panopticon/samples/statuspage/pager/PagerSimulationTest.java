@@ -248,6 +248,16 @@ class PagerSimulationTest {
   }
 
   @Test
+  void repairedOutage_doesNotWaitForASilencedAlertOfAnotherGroup() {
+    String events =
+        "fail probe blog, wait, fail probe login, settle, release bad, wait, release good, "
+            + "acknowledge probe, settle";
+
+    assertThat(Simulation.received(List.of(events.split(", ", -1))))
+        .anyMatch(one -> one.endsWith("RESOLVED: web critical (resolved)"));
+  }
+
+  @Test
   void acknowledgementAfterAnImprovement_doesNotCloseTheIncident() {
     Simulation simulation =
         new Simulation(Rules.PLAIN, Routing.DOCUMENTED, UnaryOperator.identity());

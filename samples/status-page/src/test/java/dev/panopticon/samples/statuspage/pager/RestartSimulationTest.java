@@ -86,6 +86,7 @@ class RestartSimulationTest {
           after only the tracker has reopened an alert | lose node1, lose node2, settle, acknowledge web, fail web node3, settle, %swait
           while a covered outage is named as a warning | lose node3, wait, repair host node3, wait, lose node1, settle, %ssettle, repair db node1
           as a warning becomes what may be a restart | release bad, lose node2, flap proxy search, fail web node3, wait, %swait, prometheus down, settle
+          beside a silenced alert of another group | fail probe blog, wait, fail probe login, settle, release bad, wait, release good, acknowledge probe, settle, %swait
           """)
   void restart_atARareMoment_changesNoNotification(String name, String story) {
     assertThat(Simulation.received(List.of(story.formatted("restart, ").split(", ", -1))))
