@@ -94,6 +94,7 @@ public record FoundAlert(
       for (TrackedFailure failure : List.copyOf(incident.failures)) {
         if (failure.component().equals(alert.component())
             && !isNextOutageOfTarget(failure, home)
+            && !(isOwn && isMutedIn(home, failure))
             && (isReplaced || lacksAlert(failure, isKnown) || hasEndedSince(failure))) {
           assign(failure, home);
         }
@@ -138,6 +139,11 @@ public record FoundAlert(
   /** If the incidents already have this alert, a failure that another one covers stays there. */
   private static boolean lacksAlert(TrackedFailure failure, boolean isKnown) {
     return !failure.isAnnounced() && !(isKnown && failure.notice == Notice.COVERED);
+  }
+
+  /** An alert also names the failures that have begun during a maintenance, and have not paged. */
+  private static boolean isMutedIn(TrackedIncident home, TrackedFailure failure) {
+    return failure.notice == Notice.MUTED && failure.lasts() && home.equals(failure.incident);
   }
 
   /** This alert may still name a target that was seen to work before it failed again. */
@@ -190,7 +196,9 @@ public record FoundAlert(
   /** An end that was seen here is outdated if the sender has measured the fault well after it. */
   private void addUnseenFailures(TrackedIncident home, boolean isKnown, Instant at) {
     List<TrackedFailure> known =
-        home.announced(alert.component()).stream()
+        home.failures.stream()
+            .filter(one -> one.component().equals(alert.component()))
+            .filter(one -> one.isAnnounced() || isMutedIn(home, one))
             .filter(one -> isKnown || one.lasts() || !isMeasuredAfter(one))
             .toList();
     Map<String, Rating> named =

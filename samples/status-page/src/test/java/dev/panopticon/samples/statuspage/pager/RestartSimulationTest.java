@@ -87,6 +87,7 @@ class RestartSimulationTest {
           while a covered outage is named as a warning | lose node3, wait, repair host node3, wait, lose node1, settle, %ssettle, repair db node1
           as a warning becomes what may be a restart | release bad, lose node2, flap proxy search, fail web node3, wait, %swait, prometheus down, settle
           beside a silenced alert of another group | fail probe blog, wait, fail probe login, settle, release bad, wait, release good, acknowledge probe, settle, %swait
+          while an alert names a muted address | release bad, settle, fail probe login, wait, wait, repair probe login, settle, fail probe blog, maintain probe, settle, fail proxy search, settle, %swait
           """)
   void restart_atARareMoment_changesNoNotification(String name, String story) {
     assertThat(Simulation.received(List.of(story.formatted("restart, ").split(", ", -1))))
