@@ -49,6 +49,17 @@ class RestartSimulationTest {
             end -> assertThat(end).endsWith("RESOLVED: web critical (resolved)"));
   }
 
+  /** Nothing shows when the outage has returned, and a page too many is the lesser harm. */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({"wait, false", "later, true"})
+  void outageThatReturnsDuringAStop_pagesAgainIfTheStopWasLong(String stop, boolean pagesAgain) {
+    String events = "disk full, later, disk ok, wait, page down, disk full, " + stop;
+
+    assertThat(Simulation.received(List.of(events.split(", ", -1))))
+        .filteredOn(one -> one.endsWith("FIRING: db critical"))
+        .hasSize(pagesAgain ? 2 : 1);
+  }
+
   @ParameterizedTest(name = "{0}")
   @CsvSource(
       delimiter = '|',
