@@ -152,7 +152,7 @@ final class Timing {
   }
 
   /**
-   * Returns how long a check may keep failing after its cause has ended, which is at most {@code
+   * Returns the time for which a check may keep failing after its cause has ended, at most {@code
    * together}. A check that only lacks samples gets no more time than a check which shows that
    * instances are down, and which is rated at least as badly.
    *
