@@ -45,15 +45,24 @@ class LastReleaseIT {
               "instances-come-and-go",
               ".*severity=critical.*",
               Change.ONE_ALERT_FOR_ONE_CHECK,
-              "one check that kept failing and passing had two firing alerts, in two groups"));
+              "one check that kept failing and passing had two firing alerts, in two groups"),
+          new Intended(
+              "instances-come-and-go",
+              "\\w+/(queue|errors)",
+              Change.ENDS_WITH_ITS_OUTAGE,
+              "a check that had only lacked samples stayed critical after its outage had ended"));
 
   /**
    * The seeds of files that every run includes, because few others have the same result. The first
-   * has the intended alert, the second an alert that is reopened, and the third one that the
-   * release sent twice.
+   * has the intended alert, the second an alert that is reopened, the third one that the release
+   * sent twice, and the fourth a check that ends with its outage.
    */
   private static final List<Long> RARE_SEEDS =
-      List.of((41873905L << 32) + 30, (41873905L << 32) + 1036, (76148372L << 32) + 191);
+      List.of(
+          (41873905L << 32) + 30,
+          (41873905L << 32) + 1036,
+          (76148372L << 32) + 191,
+          (52464573L << 32) + 247);
 
   /** The letters of the ratings, from the best to the worst. */
   private static final String ORDER = ".wuc";
@@ -63,7 +72,8 @@ class LastReleaseIT {
     WORSE,
     NEWLY_RATED,
     NEW_ALERT,
-    ONE_ALERT_FOR_ONE_CHECK
+    ONE_ALERT_FOR_ONE_CHECK,
+    ENDS_WITH_ITS_OUTAGE
   }
 
   /**
@@ -86,6 +96,11 @@ class LastReleaseIT {
               .map(round -> ORDER.indexOf(is.charAt(round)) - ORDER.indexOf(was.charAt(round)))
               .allMatch(
                   step -> step == 0 || changes.contains(step > 0 ? Change.WORSE : Change.BETTER));
+    }
+
+    /** Returns the rounds in which two ratings of equal length differ. */
+    IntStream rounds() {
+      return IntStream.range(0, was.length()).filter(i -> was.charAt(i) != is.charAt(i));
     }
 
     /** Returns whether all alerts are kept, and the labels of each further one match a pattern. */
@@ -238,8 +253,40 @@ class LastReleaseIT {
               || otherKinds.contains("rating")
               || isIntended(difference, intended);
       case "exit" -> difference.subject().equals("status") && otherKinds.contains("rating");
-      default -> isIntended(difference, intended);
+      default -> isIntended(difference, intended) || followsItsChecks(difference, all);
     };
+  }
+
+  /** A team's component or cluster may be better in the rounds in which a check has ended. */
+  private boolean followsItsChecks(Difference difference, List<Difference> all) {
+    Set<Integer> rounds =
+        all.stream()
+            .filter(one -> one.input().equals(difference.input()) && endsWithItsOutage(one))
+            .flatMap(one -> one.rounds().boxed())
+            .collect(Collectors.toSet());
+    return !rounds.isEmpty()
+        && !difference.subject().contains("/")
+        && difference.hasOnly(List.of(Change.BETTER))
+        && difference.rounds().allMatch(rounds::contains);
+  }
+
+  /**
+   * Returns whether a check is only better in rounds in which all instances of its component are
+   * up, and the release had already ended their outage.
+   */
+  private boolean endsWithItsOutage(Difference difference) {
+    String[] ids = difference.subject().split("/", 2);
+    String prefix = "%s rating %s/".formatted(difference.input(), ids[0]);
+    String outage = released.getOrDefault(prefix + "up", released.get(prefix + "scrapes"));
+    Path files = folder.resolve("inputs").resolve(difference.input());
+    return difference.input().startsWith("team-")
+        && ids.length == 2
+        && outage != null
+        && difference.hasOnly(List.of(Change.BETTER))
+        && difference
+            .rounds()
+            .allMatch(round ->
+                outage.charAt(round) == '.' && TeamFiles.isFaultless(files, ids[0], round));
   }
 
   private boolean isIntended(Difference difference, List<Intended> intended) {
@@ -253,14 +300,17 @@ class LastReleaseIT {
                 case ONE_ALERT_FOR_ONE_CHECK ->
                     difference.onlyDropsCopiesOf(alert ->
                         alert.matches(one.subjects()) && hasOneCriticalCheck(difference, alert));
-                case BETTER, WORSE, NEWLY_RATED -> false;
+                case BETTER, WORSE, NEWLY_RATED, ENDS_WITH_ITS_OUTAGE -> false;
               });
-      case "rating" ->
-          difference.hasOnly(
-              ofInput
-                  .filter(one -> difference.subject().matches(one.subjects()))
-                  .map(Intended::change)
-                  .toList());
+      case "rating" -> {
+        List<Change> changes =
+            ofInput
+                .filter(one -> difference.subject().matches(one.subjects()))
+                .map(Intended::change)
+                .toList();
+        yield difference.hasOnly(changes)
+            || (changes.contains(Change.ENDS_WITH_ITS_OUTAGE) && endsWithItsOutage(difference));
+      }
       default -> false;
     };
   }

@@ -1,6 +1,7 @@
 package dev.panopticon.samples.cli.release;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,6 +38,21 @@ final class TeamFiles {
     return files.traits;
   }
 
+  /** Returns whether all samples of a component are good in one round of the written files. */
+  static boolean isFaultless(Path folder, String id, int round) {
+    try {
+      return Files.readAllLines(samplesOf(folder, round)).stream()
+          .filter(line -> line.contains("job=\"%s\"".formatted(id)))
+          .allMatch(line -> line.endsWith(line.startsWith("up{") ? " 1" : " 0"));
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  private static Path samplesOf(Path folder, int round) {
+    return folder.resolve("round-%02d.prom".formatted(round));
+  }
+
   private void write() throws IOException {
     List<String> lines =
         new ArrayList<>(List.of("panopticon: 1", "cluster: " + folder.getFileName()));
@@ -48,7 +64,7 @@ final class TeamFiles {
     }
     Files.write(folder.resolve("cluster.yaml"), lines);
     for (int round = 0; round < ROUNDS; round++) {
-      Files.writeString(folder.resolve("round-%02d.prom".formatted(round)), rounds.get(round));
+      Files.writeString(samplesOf(folder, round), rounds.get(round));
     }
   }
 
