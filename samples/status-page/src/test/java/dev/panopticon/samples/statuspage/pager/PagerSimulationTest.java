@@ -7,7 +7,6 @@ import dev.panopticon.prometheus.internal.alerting.AlertmanagerApi;
 import dev.panopticon.samples.statuspage.pager.PagerRule.Violation;
 import dev.panopticon.samples.statuspage.pager.Shop.Rules;
 import dev.panopticon.testing.TestSize;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -50,11 +49,10 @@ class PagerSimulationTest {
 
   @Test
   void lostInstance_ofAServiceThatFailsEntirely_keepsItsAcknowledgement() {
-    List<String> acknowledged = List.of("release bad", "settle", "acknowledge web");
-    List<String> restarted = new ArrayList<>(acknowledged);
-    restarted.add("fail web node3");
+    String acknowledged = "release bad, settle, acknowledge web";
+    String restarted = acknowledged + ", fail web node3";
 
-    assertThat(play(Rules.SITE, Routing.DOCUMENTED, restarted)).isEmpty();
+    assertThat(play(Rules.SITE, Routing.DOCUMENTED, List.of(restarted.split(", ", -1)))).isEmpty();
     assertThat(Simulation.received(restarted))
         .hasSize(1)
         .isEqualTo(Simulation.received(acknowledged));
@@ -242,7 +240,7 @@ class PagerSimulationTest {
             + ", wait".repeat(10)
             + ", fail probe login";
 
-    List<String> received = Simulation.received(List.of(events.split(", ", -1)));
+    List<String> received = Simulation.received(events);
 
     assertThat(received.stream().anyMatch(one -> one.contains("probe/2"))).isEqualTo(opensIncident);
   }
@@ -253,7 +251,7 @@ class PagerSimulationTest {
         "fail probe blog, wait, fail probe login, settle, release bad, wait, release good, "
             + "acknowledge probe, settle";
 
-    assertThat(Simulation.received(List.of(events.split(", ", -1))))
+    assertThat(Simulation.received(events))
         .anyMatch(one -> one.endsWith("RESOLVED: web critical (resolved)"));
   }
 

@@ -24,7 +24,7 @@ class RestartSimulationTest {
     for (long seed = FIRST_SEED; seed < FIRST_SEED + SEQUENCES; seed++) {
       List<String> events = new ArrayList<>(Events.random(Rules.SITE, seed));
       events.removeIf(event -> event.startsWith("writes") || event.startsWith("alertmanager"));
-      List<String> expected = Simulation.received(events);
+      List<String> expected = Simulation.received(String.join(", ", events));
       int moment = new Random(seed).nextInt(events.size() + 1);
       // The page takes no acknowledgement between its start and its first round.
       while (moment < events.size()
@@ -33,7 +33,9 @@ class RestartSimulationTest {
       }
       events.add(moment, "restart");
 
-      assertThat(Simulation.received(events)).as("seed %d: %s", seed, events).isEqualTo(expected);
+      assertThat(Simulation.received(String.join(", ", events)))
+          .as("seed %d: %s", seed, events)
+          .isEqualTo(expected);
     }
   }
 
@@ -43,7 +45,7 @@ class RestartSimulationTest {
         "release flawed, settle, alertmanager unreachable, release bad, settle, page down, "
             + "release good, alertmanager up, later, page up, settle";
 
-    assertThat(Simulation.received(List.of(events.split(", ", -1))))
+    assertThat(Simulation.received(events))
         .satisfiesExactly(
             page -> assertThat(page).endsWith("FIRING: web critical"),
             end -> assertThat(end).endsWith("RESOLVED: web critical (resolved)"));
@@ -55,7 +57,7 @@ class RestartSimulationTest {
   void outageThatReturnsDuringAStop_pagesAgainIfTheStopWasLong(String stop, boolean pagesAgain) {
     String events = "disk full, later, disk ok, wait, page down, disk full, " + stop;
 
-    assertThat(Simulation.received(List.of(events.split(", ", -1))))
+    assertThat(Simulation.received(events))
         .filteredOn(one -> one.endsWith("FIRING: db critical"))
         .hasSize(pagesAgain ? 2 : 1);
   }
@@ -101,7 +103,7 @@ class RestartSimulationTest {
           while an alert names a muted address | release bad, settle, fail probe login, wait, wait, repair probe login, settle, fail probe blog, maintain probe, settle, fail proxy search, settle, %swait
           """)
   void restart_atARareMoment_changesNoNotification(String name, String story) {
-    assertThat(Simulation.received(List.of(story.formatted("restart, ").split(", ", -1))))
-        .isEqualTo(Simulation.received(List.of(story.formatted("").split(", ", -1))));
+    assertThat(Simulation.received(story.formatted("restart, ")))
+        .isEqualTo(Simulation.received(story.formatted("")));
   }
 }

@@ -95,11 +95,15 @@ final class Simulation {
     }
   }
 
-  /** Plays the events on the site, and returns the notifications in a form that can be compared. */
-  static List<String> received(List<String> events) {
+  /**
+   * Plays events on the site, and returns the notifications in a form that can be compared.
+   *
+   * @param events separated by a comma and a space
+   */
+  static List<String> received(String events) {
     Simulation simulation =
         new Simulation(Shop.Rules.SITE, Routing.DOCUMENTED, UnaryOperator.identity());
-    simulation.play(events);
+    simulation.play(List.of(events.split(", ", -1)));
     return simulation.notifications.stream().map(one -> one.group() + " " + one).sorted().toList();
   }
 
