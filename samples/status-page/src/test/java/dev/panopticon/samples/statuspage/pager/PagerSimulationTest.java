@@ -255,6 +255,17 @@ class PagerSimulationTest {
         .anyMatch(one -> one.endsWith("RESOLVED: web critical (resolved)"));
   }
 
+  /** The pager has not heard of the end, and would add the address to the old incident. */
+  @Test
+  void newAddress_whoseCauseReturnsAfterAnUnreportedEnd_opensAnIncident() {
+    String events =
+        "release flawed, settle, repair-all, wait, alertmanager unreachable, wait, "
+            + "fail probe login, wait, release flawed, wait, wait";
+
+    assertThat(Simulation.received(events))
+        .anyMatch(one -> one.contains("shop/probe") && one.endsWith("FIRING: probe critical"));
+  }
+
   @Test
   void acknowledgementAfterAnImprovement_doesNotCloseTheIncident() {
     Simulation simulation =
