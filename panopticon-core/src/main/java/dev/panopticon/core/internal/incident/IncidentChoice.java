@@ -68,6 +68,7 @@ record IncidentChoice(Observation round, Blame blame, List<TrackedIncident> inci
     return incidents.stream()
         .filter(incident -> !failure.isAnnounced() || !incident.isResolved(failure))
         .filter(incident -> !wouldNameReturnedNodes(failure, incident))
+        .filter(incident -> !wouldBeInhibited(failure, incident))
         .flatMap(incident ->
             incident.failures.stream()
                 .filter(one -> isRelated.test(one) && (one.lasts() || one.hasAlert()))
@@ -93,6 +94,22 @@ record IncidentChoice(Observation round, Blame blame, List<TrackedIncident> inci
         && ((failure.isAnnounced() && alert.severity() == Rating.WARNING)
             || incident.announced(failure.component()).stream()
                 .noneMatch(one -> round.shows(one) && !one.equals(failure)));
+  }
+
+  /**
+   * The warning of a component may be in a group that has become critical since, and be inhibited
+   * there. A new warning must not join it, unless the page is about the same node.
+   */
+  private static boolean wouldBeInhibited(TrackedFailure failure, TrackedIncident incident) {
+    Alert own = incident.alerts.get(failure.component());
+    return own != null
+        && own.severity() == Rating.WARNING
+        && failure.severity == Rating.WARNING
+        && failure.isAnnounced()
+        && incident.alerts.values().stream()
+            .filter(one -> one.severity() == Rating.CRITICAL)
+            .filter(one -> one.group().service().equals(own.group().service()))
+            .anyMatch(one -> Collections.disjoint(one.group().nodes(), failure.place.nodes()));
   }
 
   /** Symptoms often show before their cause, which then takes over their incident. */

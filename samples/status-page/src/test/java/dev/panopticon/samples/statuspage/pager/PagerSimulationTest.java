@@ -266,6 +266,20 @@ class PagerSimulationTest {
         .anyMatch(one -> one.contains("shop/probe") && one.endsWith("FIRING: probe critical"));
   }
 
+  /** These configurations inhibit the warnings of a group that has a critical alert. */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          after an acknowledgement | SITE  | DEBIAN          | fail host node2, settle, acknowledge db, disk low, settle, acknowledge db, fail host node3, wait, lose node3
+          on another node          | DRAFT | KUBE_PROMETHEUS | maintain host, lose node1, wait, wait, lose node3, wait, repair db node1
+          """)
+  void newWarning_besideOneWhoseGroupHasBecomeCritical_isNotified(
+      String name, Rules rules, Routing routing, String events) {
+    assertThat(play(rules, routing, List.of(events.split(", ", -1)))).isEmpty();
+  }
+
   @Test
   void acknowledgementAfterAnImprovement_doesNotCloseTheIncident() {
     Simulation simulation =
