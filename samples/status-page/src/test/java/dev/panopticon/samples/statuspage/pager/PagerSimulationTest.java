@@ -255,15 +255,15 @@ class PagerSimulationTest {
         .anyMatch(one -> one.endsWith("RESOLVED: web critical (resolved)"));
   }
 
-  /** The pager has not heard of the end, and would add the address to the old incident. */
+  /** The pager has not heard of the end, and would add the backend to the old incident. */
   @Test
-  void newAddress_whoseCauseReturnsAfterAnUnreportedEnd_opensAnIncident() {
+  void newBackend_whoseCauseReturnsAfterAnUnreportedEnd_opensAnIncident() {
     String events =
         "release flawed, settle, repair-all, wait, alertmanager unreachable, wait, "
-            + "fail probe login, wait, release flawed, wait, wait";
+            + "fail proxy cart, wait, release flawed, wait, wait";
 
     assertThat(Simulation.received(events))
-        .anyMatch(one -> one.contains("shop/probe") && one.endsWith("FIRING: probe critical"));
+        .anyMatch(one -> one.contains("shop/proxy") && one.endsWith("FIRING: proxy critical"));
   }
 
   /** These configurations inhibit the warnings of a group that has a critical alert. */
