@@ -75,6 +75,11 @@ final class Events {
 
   private Events() {}
 
+  /** Returns the events of a text, in which they are separated by a comma and a space. */
+  static List<String> of(String text) {
+    return List.of(text.split(", ", -1));
+  }
+
   static List<String> random(Shop.Rules rules, long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     List<List<String>> moments = new ArrayList<>();

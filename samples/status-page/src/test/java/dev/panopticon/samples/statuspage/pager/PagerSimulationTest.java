@@ -52,7 +52,7 @@ class PagerSimulationTest {
     String acknowledged = "release bad, settle, acknowledge web";
     String restarted = acknowledged + ", fail web node3";
 
-    assertThat(play(Rules.SITE, Routing.DOCUMENTED, List.of(restarted.split(", ", -1)))).isEmpty();
+    assertThat(play(Rules.SITE, Routing.DOCUMENTED, Events.of(restarted))).isEmpty();
     assertThat(Simulation.received(restarted))
         .hasSize(1)
         .isEqualTo(Simulation.received(acknowledged));
@@ -207,7 +207,7 @@ class PagerSimulationTest {
     for (Routing routing : routings) {
       for (Rules rules : Rules.values()) {
         Simulation simulation = new Simulation(rules, routing, UnaryOperator.identity());
-        assertThat(simulation.play(List.of(events.split(", ", -1))))
+        assertThat(simulation.play(Events.of(events)))
             .as("%s, %s: %s", rules, routing, simulation.notifications())
             .isEmpty();
       }
@@ -222,7 +222,7 @@ class PagerSimulationTest {
         "release bad, later, fail web node1, fail web node2, later, later"
       })
   void workOnAFault_keepsTheRule(String events) {
-    assertThat(play(Rules.SITE, Routing.DOCUMENTED, List.of(events.split(", ", -1)))).isEmpty();
+    assertThat(play(Rules.SITE, Routing.DOCUMENTED, Events.of(events))).isEmpty();
   }
 
   @ParameterizedTest(name = "acknowledged {0}")
@@ -277,7 +277,7 @@ class PagerSimulationTest {
           """)
   void newWarning_besideOneWhoseGroupHasBecomeCritical_isNotified(
       String name, Rules rules, Routing routing, String events) {
-    assertThat(play(rules, routing, List.of(events.split(", ", -1)))).isEmpty();
+    assertThat(play(rules, routing, Events.of(events))).isEmpty();
   }
 
   @Test

@@ -63,7 +63,7 @@ class PairSimulationTest {
     for (Shop.Rules rules : List.of(Shop.Rules.PLAIN, Shop.Rules.DRAFT)) {
       Pair pair = new Pair(rules);
 
-      assertThat(pair.play(List.of(events.split(", ", -1)))).isEmpty();
+      assertThat(pair.play(Events.of(events))).isEmpty();
       assertThat(pair.told(group, 0)).as("%s: %s", rules, pair.received).matches(expected);
     }
   }

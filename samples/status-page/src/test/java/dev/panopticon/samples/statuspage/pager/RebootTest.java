@@ -82,7 +82,7 @@ class RebootTest {
   private static List<Notification> play(String... events) {
     Simulation simulation =
         new Simulation(Rules.SITE, Routing.DOCUMENTED, UnaryOperator.identity());
-    assertThat(simulation.play(List.of(String.join(", ", events).split(", ", -1)))).isEmpty();
+    assertThat(simulation.play(Events.of(String.join(", ", events)))).isEmpty();
     return simulation.notifications();
   }
 }

@@ -103,7 +103,7 @@ final class Simulation {
   static List<String> received(String events) {
     Simulation simulation =
         new Simulation(Shop.Rules.SITE, Routing.DOCUMENTED, UnaryOperator.identity());
-    simulation.play(List.of(events.split(", ", -1)));
+    simulation.play(Events.of(events));
     return simulation.notifications.stream().map(one -> one.group() + " " + one).sorted().toList();
   }
 
