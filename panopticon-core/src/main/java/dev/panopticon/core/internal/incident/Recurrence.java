@@ -101,8 +101,12 @@ public final class Recurrence {
             .allMatch(one -> !one.pages().isEmpty() && recent(one, now).equals(one));
   }
 
-  /** Returns the history of a failure with the outage that has ended at the given time. */
-  static History withOutage(TrackedFailure failure, Instant now) {
+  /**
+   * Returns the history of a failure with the outage that has ended at the given time.
+   *
+   * @param shownAt when a person could see that it had ended
+   */
+  static History withOutage(TrackedFailure failure, Instant now, Instant shownAt) {
     History old = failure.history;
     if (!failure.isCritical() || !(failure.isAnnounced() || failure.notice == Notice.COVERED)) {
       return old;
@@ -121,7 +125,7 @@ public final class Recurrence {
     return new History(
         pages,
         outages,
-        outages == FLAPPING_RETURNS ? Optional.of(now) : old.recurringSince(),
+        outages == FLAPPING_RETURNS ? Optional.of(shownAt) : old.recurringSince(),
         // Later outages may not page, so they must not raise the limit for the next.
         old.briefOutages() > FLAPPING_RETURNS ? old.longest() : Times.max(old.longest(), length),
         old.percent());

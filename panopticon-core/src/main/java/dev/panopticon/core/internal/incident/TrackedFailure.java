@@ -119,13 +119,14 @@ final class TrackedFailure {
     }
     if (next == State.OVER) {
       Duration recovery = Times.min(pause, round.recoverFor(place));
-      history = Recurrence.withOutage(this, round.at.minus(pause).plus(recovery));
+      Instant endedAt = round.at.minus(pause).plus(recovery);
+      history = Recurrence.withOutage(this, endedAt, shownAsEndedAt(endedAt, round));
       changedAt = (hasPaused() ? passingSince : round.at).plus(recovery);
       passed = Duration.ZERO;
     } else if (hasPaused() && (next == State.FAILING || next == State.HELD)) {
       if (Recurrence.isPause(pause)
           && (round.hasJustTakenEffect(place) || !place.target().isEmpty())) {
-        history = Recurrence.withOutage(this, round.at.minus(pause));
+        history = Recurrence.withOutage(this, round.at.minus(pause), round.at.minus(pause));
       }
       noteReturn(this, pause, round.at);
       changedAt = round.at;
@@ -137,6 +138,14 @@ final class TrackedFailure {
       returns = 0; // it has stopped coming back, even if its rating is still held
     }
     state = next;
+  }
+
+  /** A rating can stay critical for longer than {@code recover-for}, if its samples alternate. */
+  private Instant shownAsEndedAt(Instant endedAt, Observation round) {
+    return place.target().isEmpty()
+            && round.read(place).filter(one -> severity.isWorseThan(one.inEffect())).isPresent()
+        ? Times.max(endedAt, round.ratings.since(component(), place.check()))
+        : endedAt;
   }
 
   /** Notes that this failure, or an earlier one at its place, is back after a pause. */

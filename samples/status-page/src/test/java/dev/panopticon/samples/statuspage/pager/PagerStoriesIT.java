@@ -65,6 +65,16 @@ class PagerStoriesIT {
             List.of(
                 new Plan(Mishap.NONE, -1, -1, -1), new Plan(Mishap.BLIND, 1_200, 1_440, 1_170))),
         Arguments.of(
+            "a second brief outage is acknowledged while it is still shown, and a third follows",
+            List.of(
+                new Outage(Outage.Kind.DEAD_STORE, 300, 360, 300, 300, 1_080),
+                new Outage(Outage.Kind.FLAKY_STORE, 1_080, 1_260, 1_080, 1_080, 1_800),
+                new Outage(Outage.Kind.DEAD_STORE, 1_800, 1_980, 1_800, 1_800, 2_460)),
+            List.of(
+                new Plan(Mishap.NONE, -1, -1, -1),
+                new Plan(Mishap.NONE, -1, -1, 1_320),
+                new Plan(Mishap.NONE, -1, -1, -1))),
+        Arguments.of(
             "a replica starts long after the page, and soon gets one good sample",
             List.of(new Outage(Outage.Kind.FLAKY_STORE, 300, 1_020, 300, 300, 1_500)),
             List.of(new Plan(Mishap.NONE, -1, -1, -1), new Plan(Mishap.STOPPED, 360, 720, -1))),
