@@ -47,6 +47,7 @@ import java.util.stream.Collectors;
  *   <li>Remove the acknowledgements that are exceeded or over, or whose time is up.
  *   <li>Reconcile the silences of the remaining ones. If you run replicas, leave out those whose
  *       queries have failed for minutes, or they would hide a new outage that another replica sees.
+ *       Pass them again once such an outage would have been reported.
  * </ol>
  *
  * <p>So that a crash loses no notification, store exceeded acknowledgements until they are over.
@@ -74,7 +75,7 @@ public final class SilenceReconciler {
   /** The silences whose creation failed. Alertmanager may have them all the same. */
   private final Set<Silence> unconfirmed = new HashSet<>();
 
-  /** The wanted silences that must not be created again. */
+  /** The silences that must not be created again, even if they are left out for a while. */
   private final Set<Silence> dismissed = new HashSet<>();
 
   private final SilenceLease leaseTime = new SilenceLease();
@@ -175,7 +176,7 @@ public final class SilenceReconciler {
       Collection<Silence> wanted, Set<Map<String, String>> labels) throws InterruptedException {
     Set<Silence> all = new LinkedHashSet<>(wanted);
     Set<String> problems = new LinkedHashSet<>();
-    dismissed.retainAll(all);
+    dismissed.removeIf(one -> !all.contains(one) && one.to().isBefore(clock.instant()));
     leaseTime.calledAt(clock.instant());
     Optional<List<ListedSilence>> listed;
     try {

@@ -57,6 +57,8 @@ class SilenceReconcilerTest {
     stored.put("2", stored.get("2").replace(DB.to().toString(), NOON.toString()));
     reconciler.reconcile(List.of(DB));
     assertThat(reconciler.reconcile(List.of(DB)).active()).isEmpty();
+    reconciler.reconcile(List.of());
+    assertThat(reconciler.reconcile(List.of(DB)).active()).as("after a pause").isEmpty();
     assertThat(created).isEqualTo(2);
   }
 

@@ -13,7 +13,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +34,9 @@ final class AlertRelay {
   /** After this time without samples, a silence could hide a new outage from another replica. */
   private static final Duration MAX_UNSEEN = Duration.ofMinutes(5);
 
+  /** Within this time, Alertmanager has reported an outage that began anew during a gap. */
+  private static final Duration REPORTED_WITHIN = MAX_UNSEEN.multipliedBy(2);
+
   private final String cluster;
   private final String marker;
   private final AcknowledgementRepository acknowledgements;
@@ -43,9 +45,10 @@ final class AlertRelay {
   private final Clock clock;
 
   /**
-   * The acknowledgements that are no longer silenced, because their outage may have ended unseen.
+   * The acknowledgements whose outage may have ended unseen, with the last time at which a new one
+   * could not have been reported.
    */
-  private final Set<Long> outdated = new HashSet<>();
+  private final Map<Long, Instant> doubted = new HashMap<>();
 
   private volatile Map<String, Instant> unseenSince = Map.of();
   private volatile Instant lastRoundAt = Instant.EPOCH;
@@ -100,6 +103,7 @@ final class AlertRelay {
     if (rules.isEmpty()) {
       return false;
     }
+    updateDoubts();
     Map<Long, Silence> wanted = wanted(clock.instant());
     SilenceReconciler.Result before = silences;
     SilenceReconciler.Result result =
@@ -116,17 +120,27 @@ final class AlertRelay {
     return !result.equals(before);
   }
 
+  private void updateDoubts() {
+    if (!silences.problems().isEmpty()) {
+      doubted.replaceAll((id, at) -> lastRoundAt);
+    }
+    acknowledgements.all().stream()
+        .filter(one ->
+            doubted.containsKey(one.id())
+                ? one.components().stream().anyMatch(unseenSince::containsKey)
+                : isUnseen(one, lastRoundAt))
+        .forEach(one -> doubted.put(one.id(), lastRoundAt));
+    doubted.values().removeIf(at -> at.plus(REPORTED_WITHIN).isBefore(lastRoundAt));
+  }
+
   private Map<Long, Silence> wanted(Instant now) {
     Map<Long, Silence> wanted = new LinkedHashMap<>();
     acknowledgements
         .faults()
         .forEach((one, faults) -> {
-          if (isUnseen(one, lastRoundAt)) {
-            outdated.add(one.id());
-          }
-          boolean isOutdated =
-              outdated.contains(one.id()) && one.at().plus(MAX_UNSEEN).isBefore(now);
-          if (one.until().isPresent() && !one.isExpired(now) && !isOutdated) {
+          boolean isSuspended =
+              doubted.containsKey(one.id()) && one.at().plus(MAX_UNSEEN).isBefore(now);
+          if (one.until().isPresent() && !one.isExpired(now) && !isSuspended) {
             wanted.put(one.id(), silence(one, faults));
           }
         });
