@@ -208,9 +208,10 @@ public final class AcknowledgedFaults {
   /**
    * Returns the ids of the acknowledged components that have a {@linkplain #exceeded new or worse
    * fault}, or whose incident has paged since. Unlike a status, a round also shows that far more
-   * requests fail, or that a failure which came and went now lasts. Three things are not new: the
-   * restart of a component that fails entirely, the return of a failure that had already come and
-   * gone twice, and a probe that comes and goes with acknowledged failed requests.
+   * requests fail, or that a failure which came and went now lasts. Four things are not new: the
+   * restart of a component that fails entirely, another instance of one whose instances are all
+   * down, the return of a failure that had already come and gone twice, and a probe that comes and
+   * goes with acknowledged failed requests.
    */
   public List<String> exceededIn(Round round) {
     return byId.keySet().stream()
@@ -254,6 +255,7 @@ public final class AcknowledgedFaults {
                 check ->
                     ignoredChecks.contains(check.id())
                         || known.isCovered(check, at)
+                        || (seen.wasCritical(check) && known.isStillAllDown(check))
                         || now.explainedBy().stream()
                             .anyMatch(
                                 cause -> byId.containsKey(cause) && known.isProbeOf(cause, check)))

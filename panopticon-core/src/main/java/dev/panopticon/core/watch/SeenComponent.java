@@ -22,6 +22,10 @@ record SeenComponent(Rating rating, Set<String> causes, Map<String, SeenCheck> c
     return checks.values().stream().map(SeenCheck::rating).reduce(Rating.HEALTHY, Rating::worst);
   }
 
+  boolean wasCritical(Check check) {
+    return checks.getOrDefault(check.id(), SeenCheck.PASSING).rating() == Rating.CRITICAL;
+  }
+
   /** Returns whether another check or instance fails now, or a check has a worse rating. */
   boolean hasNewFault(ComponentStatus now, ClusterStatus status, Predicate<Check> isCovered) {
     return now.troubled().stream()

@@ -9,6 +9,7 @@ import dev.panopticon.core.evidence.Signs;
 import dev.panopticon.core.incident.Failure;
 import dev.panopticon.core.incident.Incident;
 import dev.panopticon.core.rating.Rating;
+import dev.panopticon.core.rating.Votes;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -34,6 +35,25 @@ public record KnownFailures(String component, List<Incident> incidents, ClusterS
         || isRestart(check)
         || onlyRecur(own, acknowledgedAt)
         || isOfPagedNodes(check);
+  }
+
+  /**
+   * Returns whether no instance has answered since a check paged. That is only known if a single
+   * healthy instance would have improved its rating.
+   */
+  public boolean isStillAllDown(Check check) {
+    return failures()
+            .filter(one -> one.place().check().equals(check.id()))
+            .anyMatch(one -> isTotal(one) && one.course().percent() == 100)
+        && status.component(component).stream()
+            .flatMap(one -> one.checks().stream())
+            .filter(one -> one.check().id().equals(check.id()))
+            .anyMatch(one -> Signs.isAllDown(one) && needsOneInstance(one));
+  }
+
+  private static boolean needsOneInstance(CheckStatus check) {
+    Votes withOne = new Votes(1, 0, 0, Signs.votes(check).expected() - 1, 0);
+    return check.check().combination().rate(withOne, Rating.CRITICAL) != Rating.CRITICAL;
   }
 
   /** Returns whether a check of this component only repeats the failed requests of a service. */
