@@ -95,9 +95,11 @@ public final class EndedAlertTexts {
     return status
         .component(id)
         .map(one ->
-            one.rating().isHealthy()
-                ? "It is over: %s is healthy again."
-                : "This alert has ended, but %s is not healthy yet.")
+            switch (one.rating()) {
+              case HEALTHY -> "It is over: %s is healthy again.";
+              case UNKNOWN -> "This alert has ended, but the state of %s is unknown now.";
+              case WARNING, CRITICAL -> "This alert has ended, but %s is not healthy yet.";
+            })
         .orElse("This alert has ended, because %s is no longer rated.")
         .replace("%s", id);
   }

@@ -141,6 +141,14 @@ class FreshFaultsTest {
   }
 
   @Test
+  void alertThatEndsWhileAnotherCheckHasNoAnswer_claimsNoFault() {
+    play("disk=00 120 leader=? 60 disk=11 600");
+
+    assertThat(last("store", "summary"))
+        .isEqualTo("This alert has ended, but the state of store is unknown now.");
+  }
+
+  @Test
   void resolvedAlert_isOnlyRepeatedIfAlertmanagerHasLostIt() {
     play("answers=00 90 answers=11 15");
     posted.clear();
