@@ -98,8 +98,8 @@ record IncidentChoice(Observation round, Blame blame, List<TrackedIncident> inci
 
   /**
    * The warning of a component may be in a group that has become critical since, and be inhibited
-   * there. A new warning must not join it, unless the page is about the same node. Unlike in
-   * {@link Alerts}, a shared cause is not enough, because it may explain only the old warning.
+   * there. A new warning must not join it, unless the page is about the same node. Unlike in {@link
+   * Alerts}, a shared cause is not enough, because it may explain only the old warning.
    */
   private static boolean wouldBeInhibited(TrackedFailure failure, TrackedIncident incident) {
     Alert own = incident.alerts.get(failure.component());

@@ -139,7 +139,7 @@ class OperatorApiTest {
           acknowledgements | {"by":"ann"} | 400 the body is wrong: either cause or component is required, not both
           acknowledgements | {"cause":"host","by":"ann"} | 409 'host' is not a cause now: it may have ended
           acknowledgements | {"component":"consl","by":"ann"} | 404 there is no component 'consl'; did you mean 'consul'?
-          acknowledgements | {"component":"host","by":"ann"} | 409 host is healthy or not rated yet, so it cannot be acknowledged
+          acknowledgements | {"component":"host","by":"ann"} | 409 host is healthy or not rated yet, so it cannot be acknowledged; try again while it fails
           acknowledgements | {"component":"consul","by":"ann","hours":0} | 400 the body is wrong: hours must be above 0 and at most 8784, was '0'
           acknowledgements | {"component":"consul","by":"ann","hours":9999} | 400 the body is wrong: hours must be above 0 and at most 8784, was '9999'
           acknowledgements | {"component":"consul","by":"ann","hours":"x"} | 400 the body is wrong: hours must be above 0 and at most 8784, was 'x'

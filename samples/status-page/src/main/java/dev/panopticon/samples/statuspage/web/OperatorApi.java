@@ -126,7 +126,7 @@ public final class OperatorApi {
         || components.stream().noneMatch(summary::isTroubled)) {
       throw new RequestException(
           409,
-          "%s is healthy or not rated yet, so it cannot be acknowledged"
+          "%s is healthy or not rated yet, so it cannot be acknowledged; try again while it fails"
               .formatted(components.get(0)));
     }
     AcknowledgedFaults faults = faults(summary, components, body);
